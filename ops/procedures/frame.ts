@@ -1,10 +1,10 @@
 // The frame of every command that changes a cluster: observe, plan, lock, act, verify.
 import { Failure, Refusal } from '../cli/failure.ts';
 import { type Ending, Lock, type Marks } from './lock.ts';
-import type { Access, Advice, Plan, Result, Rules, Task, Verdict } from './rules.ts';
+import type { Access, Advice, ProcedurePlan, Result, Rules, Task, Verification } from './rules.ts';
 
 /** The operator's terminal and clock. */
-export type Desk = {
+export type Terminal = {
   readonly marks: Marks;
   print(line: string): void;
   /** Goes to standard error. */
@@ -35,33 +35,33 @@ const detailLength = 400;
 
 export function runProcedure<State, Part extends Task, Outcome>(
   procedure: Procedure<State, Part, Outcome>,
-  desk: Desk,
+  terminal: Terminal,
   options: RunOptions,
 ): Promise<void> {
-  return desk.interruptible(async (interrupted) => {
+  return terminal.interruptible(async (interrupted) => {
     const { state, work, lock, plan } = await Promise.race([
       interrupted,
-      prepare(procedure, desk, options),
+      prepare(procedure, terminal, options),
     ]).catch(async (error: unknown) => {
       throw explainEarlyStop(await findCause(error, interrupted));
     });
-    if (options.dryRun && plan.summary) for (const note of plan.notes) desk.note(note);
-    if (options.dryRun) return printResult(desk, options, plan.summary ?? listPlan(plan));
-    const run = new LockedRun(procedure, desk, options, lock);
+    if (options.dryRun && plan.summary) for (const note of plan.notes) terminal.note(note);
+    if (options.dryRun) return printResult(terminal, options, plan.summary ?? listPlan(plan));
+    const run = new LockedRun(procedure, terminal, options, lock);
     const result = await run.complete(state, interrupted);
-    if (work.changesHosts && run.hasActed) await desk.record();
-    printResult(desk, options, result);
+    if (work.changesHosts && run.hasActed) await terminal.record();
+    printResult(terminal, options, result);
   });
 }
 
 async function prepare<State, Part extends Task, Outcome>(
   { rules, access }: Procedure<State, Part, Outcome>,
-  desk: Desk,
+  terminal: Terminal,
   options: RunOptions,
 ) {
   const state = await access.observe();
   const work = rules.work(state);
-  const lock = new Lock(desk.marks, work, options.during);
+  const lock = new Lock(terminal.marks, work, options.during);
   return { state, work, lock, plan: rules.plan(state, await lock.check()) };
 }
 
@@ -80,21 +80,23 @@ function explainEarlyStop(cause: unknown): unknown {
 class LockedRun<State, Part extends Task, Outcome> {
   readonly #rules: Rules<State, Part, Outcome>;
   readonly #access: Access<State, Part, Outcome>;
-  readonly #desk: Desk;
+  readonly #terminal: Terminal;
   readonly #options: RunOptions;
   readonly #lock: Lock;
   /** Set once the first task has begun. `at` counts the tasks that have ended. */
-  #progress: { readonly state: State; readonly plan: Plan<Part>; readonly at: number } | undefined;
+  #progress:
+    | { readonly state: State; readonly plan: ProcedurePlan<Part>; readonly at: number }
+    | undefined;
 
   constructor(
     { rules, access }: Procedure<State, Part, Outcome>,
-    desk: Desk,
+    terminal: Terminal,
     options: RunOptions,
     lock: Lock,
   ) {
     this.#rules = rules;
     this.#access = access;
-    this.#desk = desk;
+    this.#terminal = terminal;
     this.#options = options;
     this.#lock = lock;
   }
@@ -113,7 +115,7 @@ class LockedRun<State, Part extends Task, Outcome> {
       throw cause instanceof Failure ? this.#explain(cause) : cause;
     } finally {
       await this.#lock.release(ending);
-      for (const line of this.#lock.notes) this.#desk.note(line);
+      for (const line of this.#lock.notes) this.#terminal.note(line);
     }
   }
 
@@ -127,10 +129,11 @@ class LockedRun<State, Part extends Task, Outcome> {
     this.#requireSameWork(earlier, state);
     const plan = this.#rules.plan(state, past);
     const tell = (line: string): void => {
-      if (!this.#options.json && !plan.summary) this.#desk.print(line);
+      if (!this.#options.json && !plan.summary) this.#terminal.print(line);
     };
     tell(describePlan(plan));
-    if (this.#options.json || plan.summary) for (const note of plan.notes) this.#desk.note(note);
+    if (this.#options.json || plan.summary)
+      for (const note of plan.notes) this.#terminal.note(note);
     for (const [at, task] of plan.tasks.entries()) {
       this.#progress = { state, plan, at };
       tell(`[${at + 1}/${plan.tasks.length}] ${task.what}`);
@@ -150,15 +153,15 @@ class LockedRun<State, Part extends Task, Outcome> {
     });
   }
 
-  async #verify(state: State, plan: Plan<Part>): Promise<Result> {
-    let verdict: Verdict = { answer: 'no', seen: [] };
+  async #verify(state: State, plan: ProcedurePlan<Part>): Promise<Result> {
+    let verdict: Verification = { answer: 'no', seen: [] };
     const isReached = async (): Promise<boolean> => {
       verdict = await this.#access
         .measure(state)
         .then((outcome) => this.#rules.verify(outcome, state, plan), toUnmeasured);
       return verdict.answer === 'yes';
     };
-    await this.#desk.waitUntil(isReached, verifyMs);
+    await this.#terminal.waitUntil(isReached, verifyMs);
     return requireResult(verdict, plan);
   }
 
@@ -180,12 +183,12 @@ class LockedRun<State, Part extends Task, Outcome> {
   }
 }
 
-function describePlan({ title, tasks, notes }: Plan<Task>): string {
+function describePlan({ title, tasks, notes }: ProcedurePlan<Task>): string {
   const steps = tasks.map(({ what }, at) => `  ${at + 1}. ${what}`);
   return [`Plan: ${title}`, ...steps, ...notes].join('\n');
 }
 
-function listPlan(plan: Plan<Task>): Result {
+function listPlan(plan: ProcedurePlan<Task>): Result {
   const { title, tasks, notes } = plan;
   return {
     text: `${describePlan(plan)}\nNothing has changed yet`,
@@ -193,16 +196,16 @@ function listPlan(plan: Plan<Task>): Result {
   };
 }
 
-function printResult(desk: Desk, options: RunOptions, { text, json }: Result): void {
-  desk.print(options.json ? JSON.stringify(json) : text);
+function printResult(terminal: Terminal, options: RunOptions, { text, json }: Result): void {
+  terminal.print(options.json ? JSON.stringify(json) : text);
 }
 
-function toUnmeasured(error: unknown): Verdict {
+function toUnmeasured(error: unknown): Verification {
   if (error instanceof Failure) return { answer: 'not measured', reason: error.message };
   throw error;
 }
 
-function requireResult(verdict: Verdict, { title }: Plan<Task>): Result {
+function requireResult(verdict: Verification, { title }: ProcedurePlan<Task>): Result {
   if (verdict.answer === 'yes') return verdict.result;
   if (verdict.answer === 'no')
     throw new Failure('check-failed', `The plan to ${title} has not had its result`, {

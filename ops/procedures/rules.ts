@@ -6,7 +6,7 @@ export type Task = { readonly what: string };
 /** What a command prints in the end: the text for people, or the value with `--json`. */
 export type Result = { readonly text: string; readonly json: unknown };
 
-export type Plan<Part extends Task> = {
+export type ProcedurePlan<Part extends Task> = {
   readonly title: string;
   /** Empty if there is nothing to do. The result is then measured all the same. */
   readonly tasks: readonly Part[];
@@ -15,7 +15,7 @@ export type Plan<Part extends Task> = {
   readonly summary?: Result;
 };
 
-export type Verdict =
+export type Verification =
   | { readonly answer: 'yes'; readonly result: Result }
   | { readonly answer: 'no'; readonly seen: readonly string[] }
   | { readonly answer: 'not measured'; readonly reason: string };
@@ -59,8 +59,8 @@ export type Advice = {
 export type Rules<State, Part extends Task, Outcome = State> = {
   work(state: State): Work;
   /** Throws a Refusal. */
-  plan(state: State, past: Past): Plan<Part>;
-  verify(outcome: Outcome, before: State, plan: Plan<Part>): Verdict;
+  plan(state: State, past: Past): ProcedurePlan<Part>;
+  verify(outcome: Outcome, before: State, plan: ProcedurePlan<Part>): Verification;
   /** `task` is the one that was under way, and undefined if all have ended. */
   advise(before: State, task: Part | undefined): Advice;
 };
@@ -81,11 +81,11 @@ export type Access<State, Part extends Task, Outcome = State> = {
   measure(before: State): Promise<Outcome>;
 };
 
-export function planNothing(title: string, reason: string): Plan<never> {
+export function planNothing(title: string, reason: string): ProcedurePlan<never> {
   return { title, tasks: [], notes: [`Nothing to do: ${reason}`] };
 }
 
 /** `faults` is what was seen instead of the wanted result. */
-export function judge(faults: readonly string[], result: Result): Verdict {
+export function judge(faults: readonly string[], result: Result): Verification {
   return faults.length === 0 ? { answer: 'yes', result } : { answer: 'no', seen: faults };
 }

@@ -12,11 +12,11 @@ import type { PlacedStep } from '../walk/position.ts';
 import type { Values } from '../walk/state.ts';
 import { listPlaceholders } from './captures.ts';
 import { findDoubt } from './doubt.ts';
+import { type Doubt, type EntryOf, omitPaste, shortenOutput } from './entries.ts';
 import { offerStep } from './offer.ts';
 import { isOnlyCommand, readPaste } from './pasted-output.ts';
-import { type Doubt, type EntryOf, omitPaste, shortenOutput } from './record.ts';
 import { Replay } from './replay.ts';
-import type { Visit } from './visit.ts';
+import type { LoggedVisit } from './visit.ts';
 
 /** A block of code on a page is one step, or all steps of a transcript. */
 export interface Block {
@@ -216,7 +216,7 @@ export function listQuestions({ steps }: Block, row: number | undefined): readon
 
 /** Returns the next step if it would only print again what the reader has just seen. */
 export function findRepetition(replay: Replay): Block | undefined {
-  const { position } = replay.standing;
+  const { position } = replay.cursor;
   const last = replay.visits.at(-1);
   if (position === undefined || last?.entry.kind !== 'result' || last.row === undefined)
     return undefined;
@@ -225,7 +225,7 @@ export function findRepetition(replay: Replay): Block | undefined {
   if (classOf(step) !== 'read-only' || classOf(last.step) !== 'read-only') return undefined;
 
   // A diagnosis that comes back after its remedy must look again.
-  const hasFindings = Boolean(replay.standing.state.stack.at(-1)?.findings.length);
+  const hasFindings = Boolean(replay.cursor.state.stack.at(-1)?.findings.length);
   const isSameStep = last.file === file && last.step.id === step.id;
   if (hasFindings || isSameStep) return undefined;
 
@@ -233,7 +233,7 @@ export function findRepetition(replay: Replay): Block | undefined {
 }
 
 /** Returns whether a visit has run the step's command with the same values, or one that the step's `reuse` accepts. */
-function isAnsweredBy(visit: Visit, replay: Replay, { file, step }: PlacedStep): boolean {
+function isAnsweredBy(visit: LoggedVisit, replay: Replay, { file, step }: PlacedStep): boolean {
   if (step.reuse !== undefined && visit.step.code.startsWith(step.reuse)) return true;
   if (step.code !== visit.step.code) return false;
   const now = offerStep(replay, file, [step]);

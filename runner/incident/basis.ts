@@ -5,7 +5,7 @@ import { findParameter } from './needs.ts';
 import type { Offer } from './offer.ts';
 import type { Replay } from './replay.ts';
 import { pickDecidingLines } from './share.ts';
-import { findOutput, isDone, type Visit } from './visit.ts';
+import { findOutput, isDone, type LoggedVisit } from './visit.ts';
 
 export interface Basis {
   /** These are the values of the command, without the settings that have their defaults. */
@@ -48,7 +48,7 @@ export function findBasis(
   return { objects: Object.fromEntries(objects), reasons };
 }
 
-function findLines(visits: readonly Visit[], visit: Visit): string | undefined {
+function findLines(visits: readonly LoggedVisit[], visit: LoggedVisit): string | undefined {
   const { entry, step, before } = visit;
   const output = findOutput(visits, visit);
   if (entry.kind !== 'result' || output === undefined) return undefined;

@@ -2,16 +2,19 @@
 // without being asked to.
 import type { Change } from '../model/change.ts';
 import type { Step } from '../model/runbook.ts';
+import { haveSameElements, readUndoValues, type WalkCursor } from './cursor.ts';
 import type { PageLibrary } from './library.ts';
-import { haveSameElements, readUndoValues, type Standing } from './standing.ts';
-import { isDone, type Visit } from './visit.ts';
+import { isDone, type LoggedVisit } from './visit.ts';
 
 /**
- * Returns the standing of a visit, with the changes that were copied or have failed since the last step that passed. They
+ * Returns the cursor of a visit, with the changes that were copied or have failed since the last step that passed. They
  * may have taken effect, so a row that says *Undo* must offer their undos too.
  */
-export function addCopiedChanges({ before, step }: Visit, earlier: readonly Visit[]): Standing {
-  const lastVisits = new Map<Step, Visit>();
+export function addCopiedChanges(
+  { before, step }: LoggedVisit,
+  earlier: readonly LoggedVisit[],
+): WalkCursor {
+  const lastVisits = new Map<Step, LoggedVisit>();
   for (const visit of earlier.slice(earlier.findLastIndex(isDone) + 1)) {
     if (visit.step !== step && visit.step.undo && haveSameElements(visit.before, before))
       lastVisits.set(visit.step, visit);
@@ -33,27 +36,31 @@ export function addCopiedChanges({ before, step }: Visit, earlier: readonly Visi
   };
 }
 
-function isListed({ step, before }: Visit, changes: readonly Change[]): boolean {
+function isListed({ step, before }: LoggedVisit, changes: readonly Change[]): boolean {
   return changes.some((change) => change.step === step.id && change.at >= before.state.clock);
 }
 
 /**
- * Returns the standing after an undo that the reader has chosen. Its change is the next step again, unless the walk has
+ * Returns the cursor after an undo that the reader has chosen. Its change is the next step again, unless the walk has
  * left that procedure.
  */
-export function forgetChange(library: PageLibrary, standing: Standing, undo: Visit): Standing {
-  const { state } = standing;
+export function forgetChange(
+  library: PageLibrary,
+  cursor: WalkCursor,
+  undo: LoggedVisit,
+): WalkCursor {
+  const { state } = cursor;
   const { file } = undo;
   const id = library.findUndone(file, undo.step.id)?.id;
   const undone = state.changes.findLast((change) => change.file === file && change.step === id);
   const changes = state.changes.filter((change) => change !== undone);
-  const goesBack = id !== undefined && hasPassed(standing, file, id) && !state.undo;
-  const next = goesBack ? undo.before : standing;
+  const goesBack = id !== undefined && hasPassed(cursor, file, id) && !state.undo;
+  const next = goesBack ? undo.before : cursor;
   return { ...next, state: { ...next.state, changes, clock: state.clock } };
 }
 
 /** Returns whether the step stands above the next one, in the procedure that is running. */
-function hasPassed({ state, program, position }: Standing, file: string, id: string): boolean {
+function hasPassed({ state, program, position }: WalkCursor, file: string, id: string): boolean {
   const frame = state.stack.at(-1);
   if (position === undefined || frame === undefined) return false;
   const body = program.getBody(frame);

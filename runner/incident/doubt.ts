@@ -9,10 +9,10 @@ import { usedNames } from '../model/used-names.ts';
 import type { Values } from '../walk/state.ts';
 import { listPlaceholders } from './captures.ts';
 import { quoteWord } from './command.ts';
+import type { Doubt } from './entries.ts';
 import { readMoment } from './moment.ts';
 import type { Offer } from './offer.ts';
 import type { Paste } from './pasted-output.ts';
-import type { Doubt } from './record.ts';
 import type { Replay } from './replay.ts';
 
 interface Judged {
@@ -167,7 +167,7 @@ function findOtherSubject(
 ): Doubt | undefined {
   for (const { name, default: usual, pattern } of library.getPage(file).runbook?.parameters ?? []) {
     const found = captured[name];
-    const expected = offer.standing.variables[name];
+    const expected = offer.cursor.variables[name];
     if (found === undefined || expected === undefined) continue;
     if (found === expected || found === incident.values[name]) continue;
     // A default, or a word that the pattern spells out, such as `newest`, names nothing in particular.

@@ -1,7 +1,7 @@
 // Hands a run over to a reader: the link opens the step at which it has stopped.
 import type { RunbookReport, StepReport } from '../model/report.ts';
+import type { Entry, SharedIncident } from './entries.ts';
 import { encodeIncident } from './link.ts';
-import type { Entry, SharedIncident } from './record.ts';
 
 /** Returns the link. `start.values` has the parameters without secrets, and `quote` picks what it has of a step's output. */
 export async function createIncidentLink(

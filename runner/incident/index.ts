@@ -18,13 +18,6 @@ export {
 export { findBasis } from './basis.ts';
 export { refuseCapture } from './captures.ts';
 export { listUnmentioned } from './doubt.ts';
-export { readIncidentText, relocateIncident } from './journal.ts';
-export { SiteLibrary } from './library.ts';
-export { decodeIncident, encodeIncident, incidentFragment } from './link.ts';
-export { writeLog } from './log.ts';
-export { findResult, type Offer, offerStep } from './offer.ts';
-export { findCleanup, findReturn, listAwaited, listSubjects } from './outlook.ts';
-export { findMissingProgram } from './pasted-output.ts';
 export {
   type Doubt,
   type Entry,
@@ -34,7 +27,14 @@ export {
   omitPaste,
   parseIncident,
   type SharedIncident,
-} from './record.ts';
+} from './entries.ts';
+export { readIncidentText, relocateIncident } from './journal.ts';
+export { SiteLibrary } from './library.ts';
+export { decodeIncident, encodeIncident, incidentFragment } from './link.ts';
+export { writeLog } from './log.ts';
+export { findResult, type Offer, offerStep } from './offer.ts';
+export { findCleanup, findReturn, listAwaited, listSubjects } from './outlook.ts';
+export { findMissingProgram } from './pasted-output.ts';
 export { Replay } from './replay.ts';
 export { omitSecrets, shareIncident } from './share.ts';
-export { findOutput, isDone, type Visit } from './visit.ts';
+export { findOutput, isDone, type LoggedVisit } from './visit.ts';

@@ -9,7 +9,7 @@ import {
   type SharedIncident,
   type Start,
   startSchema,
-} from './record.ts';
+} from './entries.ts';
 
 export interface Journal {
   readonly start: Start;

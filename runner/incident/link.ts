@@ -1,5 +1,5 @@
 // Carries an incident in the fragment of a URL, which browsers do not send to a server.
-import { incidentLimits, parseIncident, type SharedIncident, shortenOutput } from './record.ts';
+import { incidentLimits, parseIncident, type SharedIncident, shortenOutput } from './entries.ts';
 
 export const incidentFragment = '#incident=';
 

@@ -3,15 +3,15 @@ import { maskForms } from '../mask/secrets.ts';
 import { type DecisionRow, describeWhen } from '../model/decision.ts';
 import type { Placeholder } from '../model/expectation.ts';
 import type { Values } from '../walk/state.ts';
+import type { WalkCursor } from './cursor.ts';
+import type { Entry, EntryOf } from './entries.ts';
 import { offerStep } from './offer.ts';
-import type { Entry, EntryOf } from './record.ts';
 import type { Replay } from './replay.ts';
-import type { Standing } from './standing.ts';
-import type { Visit } from './visit.ts';
+import type { LoggedVisit } from './visit.ts';
 
 /** Returns the whole log. `origin` completes the addresses of pages. */
 export function writeLog(replay: Replay, origin: string): string {
-  const { incident, library, standing } = replay;
+  const { incident, library, cursor } = replay;
   const { title, url } = library.getPage(incident.file);
   const given = listValues({ ...incident.labels, ...incident.values });
   const cause = incident.alert === undefined ? 'Started' : `Alert ${quoteCode(incident.alert)}`;
@@ -23,12 +23,12 @@ export function writeLog(replay: Replay, origin: string): string {
     `## [${title}](${origin}${url})\n`,
     `- ${formatTime(incident.startedAt)} ${cause}${given && `: ${given}`}`,
     ...entries,
-    `\n${describeStanding(standing)}\n`,
+    `\n${describeCursor(cursor)}\n`,
   ].join('\n');
 }
 
 /** Returns the last line of the log, which says where the incident stands. */
-function describeStanding({ position, halt }: Standing): string {
+function describeCursor({ position, halt }: WalkCursor): string {
   if (position) {
     const { title, id } = position.step;
     return `Next: ${position.undoes ? nameUndo(title) : title} (${quoteCode(id)})`;
@@ -82,7 +82,7 @@ function describeEntry(
 }
 
 /** Says that the reader has gone on against this check. */
-function describeOverride(check: Visit | undefined): string {
+function describeOverride(check: LoggedVisit | undefined): string {
   if (check?.entry.kind !== 'result') return '';
   const what = check.entry.outcome === 'fail' ? 'had failed' : 'was questioned';
   return `. Went on although the output of ${quoteCode(check.step.id)} ${what}`;
@@ -98,7 +98,7 @@ function linkStep({ library }: Replay, file: string, id: string, origin: string)
 }
 
 /** Says how a step has ended, which row was followed, and what it has captured. */
-function describeVisit(entry: EntryOf<'result'>, visit: Visit | undefined): string {
+function describeVisit(entry: EntryOf<'result'>, visit: LoggedVisit | undefined): string {
   const row = visit?.step.decision?.rows[visit.row ?? -1];
   const sentences = [describeResult(entry) + (visit?.isOutOfOrder ? ', not the next step' : '')];
   if (row) sentences.push(describeRow(row, visit?.variables ?? {}));

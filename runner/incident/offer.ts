@@ -8,14 +8,14 @@ import { secretNames } from '../plan/secrets.ts';
 import type { Values } from '../walk/state.ts';
 import { refuseCapture } from './captures.ts';
 import { type Command, composeCommand, type Need } from './command.ts';
+import { haveSameElements, isAt, type WalkCursor } from './cursor.ts';
 import { findFlaw } from './flaw.ts';
 import { describeDialect, findParameter, listNeeds } from './needs.ts';
 import type { Replay } from './replay.ts';
-import { haveSameElements, isAt, type Standing } from './standing.ts';
-import { isDone, type Visit } from './visit.ts';
+import { isDone, type LoggedVisit } from './visit.ts';
 
 export interface Offer {
-  readonly standing: Standing;
+  readonly cursor: WalkCursor;
   readonly needs: readonly Need[];
   readonly values: Values;
   /** This says, for each variable whose value is not used, why not. */
@@ -28,13 +28,11 @@ export function offerStep(
   replay: Replay,
   file: string,
   steps: readonly [Step, ...Step[]],
-  standing = replay.standAt(file, steps[0]),
+  cursor = replay.standAt(file, steps[0]),
 ): Offer {
   const page = replay.library.getPage(file);
   const whole = { ...steps[0], code: steps.map(({ code }) => code).join('\n') };
-  const handed = Object.keys(standing.variables).filter((name) =>
-    standing.program.scoped.has(name),
-  );
+  const handed = Object.keys(cursor.variables).filter((name) => cursor.program.scoped.has(name));
   const needs = listNeeds(steps, page, handed);
   const secrets = secretNames(page, undefined, []);
   const values: Record<string, string> = {};
@@ -43,7 +41,7 @@ export function offerStep(
     const { name } = need;
     if (secrets.includes(name)) continue;
     const parameter = findParameter(page, name);
-    const value = readValue(need, standing, parameter);
+    const value = readValue(need, cursor, parameter);
     if (value === undefined) continue;
     const flaw =
       findFlaw(value, parameter ?? {}) ?? findHazard(replay, page, whole, { name, value });
@@ -59,13 +57,13 @@ export function offerStep(
     whole.language === 'text'
       ? fillVariables(whole.code, new Map(Object.entries(values)))
       : command.text;
-  return { standing, needs: required, values, refusals, command: { ...command, text } };
+  return { cursor, needs: required, values, refusals, command: { ...command, text } };
 }
 
 /** Returns the value of a variable, or its default. The element of a loop has a value only inside that loop. */
 function readValue(
   { name, list }: Need,
-  { position, variables }: Standing,
+  { position, variables }: WalkCursor,
   parameter: Parameter | undefined,
 ): string | undefined {
   if (list !== undefined && position?.elements[name] === undefined) return undefined;
@@ -103,25 +101,25 @@ export function findResult(
   replay: Replay,
   file: string,
   step: Step,
-  { standing, needs }: Offer,
-): Visit | undefined {
+  { cursor, needs }: Offer,
+): LoggedVisit | undefined {
   const results = replay.visits.filter(
     (visit) => visit.entry.kind === 'result' && visit.file === file,
   );
   const visit = results.findLast(
-    (each) => each.step.id === step.id && haveSameElements(each.before, standing),
+    (each) => each.step.id === step.id && haveSameElements(each.before, cursor),
   );
   if (visit === undefined) return undefined;
   // The step may have captured the value itself, so the one after the visit counts too.
   const isSame = needs.every(({ name }) =>
-    [visit.before.variables[name], visit.variables[name]].includes(standing.variables[name]),
+    [visit.before.variables[name], visit.variables[name]].includes(cursor.variables[name]),
   );
   const isUndone = results
     .slice(results.indexOf(visit))
     .some(
       (each) =>
-        each.step.id === step.undo?.id && isDone(each) && haveSameElements(each.before, standing),
+        each.step.id === step.undo?.id && isDone(each) && haveSameElements(each.before, cursor),
     );
-  const isDue = isAt(replay.standing, file, step.id) && isDone(visit);
+  const isDue = isAt(replay.cursor, file, step.id) && isDone(visit);
   return isSame && !isUndone && !isDue ? visit : undefined;
 }

@@ -5,9 +5,9 @@ import { stepKey } from '../model/route.ts';
 import { splitList } from '../walk/loops.ts';
 import type { PlacedStep } from '../walk/position.ts';
 import type { Values } from '../walk/state.ts';
+import type { WalkCursor } from './cursor.ts';
 import { findFlaw } from './flaw.ts';
 import type { Replay } from './replay.ts';
-import type { Standing } from './standing.ts';
 import { isDone } from './visit.ts';
 
 /** A variable is named together with the page that declares it. */
@@ -17,14 +17,14 @@ interface PlacedName {
 }
 
 /** Returns the variables with which a halted walk would go on: the list of a loop, or the parameters of a linked page. */
-export function listAwaited(standing: Standing): readonly PlacedName[] {
-  const { halt, program, variables, state } = standing;
+export function listAwaited(cursor: WalkCursor): readonly PlacedName[] {
+  const { halt, program, variables, state } = cursor;
   if (halt?.kind !== 'fail') return [];
   const loops = halt.step.each ?? [];
   const empty = loops.filter(({ list }) => !splitList(variables[list] ?? '')?.length);
   if (empty.length > 0) return empty.map(({ list }) => ({ file: halt.file, name: list }));
 
-  const procedure = findCalledProcedure(standing, halt);
+  const procedure = findCalledProcedure(cursor, halt);
   if (procedure === undefined) return [];
   const { file, parameters } = program.getBody({ procedure, hasSetup: false });
   const awaited: PlacedName[] = [];
@@ -40,7 +40,7 @@ export function listAwaited(standing: Standing): readonly PlacedName[] {
 
 /** Returns the key of the procedure to which the last result of this step has tried to lead. */
 function findCalledProcedure(
-  { move, program }: Standing,
+  { move, program }: WalkCursor,
   { file, step }: PlacedStep,
 ): string | undefined {
   const { event } = move;
@@ -61,8 +61,8 @@ export function findCleanup({ library, visits }: Replay): PlacedStep | undefined
   return undefined;
 }
 
-/** Returns the step that runs again when the procedure at this standing ends. */
-export function findReturn({ state: { stack }, program }: Standing): PlacedStep | undefined {
+/** Returns the step that runs again when the procedure at this cursor ends. */
+export function findReturn({ state: { stack }, program }: WalkCursor): PlacedStep | undefined {
   const remedyDepth = stack.findLastIndex(({ kind }) => kind === 'remedy');
   const caller = stack[remedyDepth - 1];
   // A procedure that a row has led to with *Stop* returns nowhere.
@@ -75,8 +75,8 @@ export function findReturn({ state: { stack }, program }: Standing): PlacedStep 
 const subjectsMax = 2;
 
 /** Returns what the incident is about now: the elements of its loops, or else the values that an alert or the reader gives. */
-export function listSubjects({ library, incident, standing }: Replay): readonly string[] {
-  const { position, variables } = standing;
+export function listSubjects({ library, incident, cursor }: Replay): readonly string[] {
+  const { position, variables } = cursor;
   const elements = Object.values(position?.elements ?? {});
   if (elements.length > 0) return elements;
 

@@ -4,7 +4,7 @@ import { holdsSecret, maskForms, secretMarker } from '../mask/secrets.ts';
 import { describeWhen } from '../model/decision.ts';
 import type { Step } from '../model/runbook.ts';
 import type { Values } from '../walk/state.ts';
-import { type Entry, type Incident, omitPaste } from './record.ts';
+import { type Entry, type Incident, omitPaste } from './entries.ts';
 import type { Replay } from './replay.ts';
 
 /** Returns the incident for a link. Of each paste, it has only the lines by which the step was judged. */

@@ -1,15 +1,15 @@
 // A visit is an entry of the log that concerns a step: its command was copied, or its result was given.
 import type { Step } from '../model/runbook.ts';
 import type { Values } from '../walk/state.ts';
-import type { EntryOf } from './record.ts';
-import type { Standing } from './standing.ts';
+import type { WalkCursor } from './cursor.ts';
+import type { EntryOf } from './entries.ts';
 
-export interface Visit {
+export interface LoggedVisit {
   readonly entry: EntryOf<'copy' | 'result'>;
   readonly file: string;
   readonly step: Step;
   /** This is where the walk stood at this step. */
-  readonly before: Standing;
+  readonly before: WalkCursor;
   /** These are the variables afterward, including what the step has captured. */
   readonly variables: Values;
   /** This is the index of the row that was followed. */
@@ -19,12 +19,12 @@ export interface Visit {
 }
 
 /** Returns whether a visit is a result that has passed. */
-export function isDone({ entry }: Visit): boolean {
+export function isDone({ entry }: LoggedVisit): boolean {
   return entry.kind === 'result' && entry.outcome === 'pass';
 }
 
 /** Returns the paste of a visit. A click has none, but it may answer the paste before it, and so may a reused result. */
-export function findOutput(visits: readonly Visit[], visit: Visit): string | undefined {
+export function findOutput(visits: readonly LoggedVisit[], visit: LoggedVisit): string | undefined {
   const { entry, step } = visit;
   if (entry.kind !== 'result') return undefined;
   if (entry.source !== 'click' && entry.source !== 'reuse') return entry.output;

@@ -1,5 +1,5 @@
 // Masks every text of a trace that comes from the system under test.
-import type { Trace, Visit, VisitOutput } from '../model/trace.ts';
+import type { RecordedVisit, Trace, VisitOutput } from '../model/trace.ts';
 import type { Masker } from './masker.ts';
 
 export type TraceMasker = Pick<Masker, 'mask' | 'maskKnown' | 'maskValue'>;
@@ -15,7 +15,7 @@ export function maskTrace(trace: Trace, masker: TraceMasker): Trace {
   };
 }
 
-function maskVisit(visit: Visit, masker: TraceMasker): Visit {
+function maskVisit(visit: RecordedVisit, masker: TraceMasker): RecordedVisit {
   const { values, output, row, captured, refusal, noAnswer, shell, asked } = visit;
   return {
     ...visit,

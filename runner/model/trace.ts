@@ -11,7 +11,7 @@ export interface Trace {
   /** What a hand-over must name. Absent: nothing in particular. */
   readonly names?: readonly string[] | undefined;
   /** In the order in which they ran. */
-  readonly visits: readonly Visit[];
+  readonly visits: readonly RecordedVisit[];
   /** Whether the page has ended by handing over to a person. */
   readonly hasHandedOver?: true | undefined;
   /** The undos that `--prove undo` has proved. */
@@ -21,7 +21,7 @@ export interface Trace {
 }
 
 /** One execution of a step, or a manual step that the run has come to. */
-export interface Visit {
+export interface RecordedVisit {
   readonly file: string;
   readonly id: string;
   /** The digest of what it executed. */

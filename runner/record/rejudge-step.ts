@@ -3,7 +3,7 @@ import { judgeStep } from '../judge/judge-step.ts';
 import { type DecisionRow, describeWhen } from '../model/decision.ts';
 import type { Observation } from '../model/observation.ts';
 import type { Step } from '../model/runbook.ts';
-import type { Visit, VisitOutput, VisitRow } from '../model/trace.ts';
+import type { RecordedVisit, VisitOutput, VisitRow } from '../model/trace.ts';
 import type { Mismatch, Verdict } from '../model/verdict.ts';
 import { digestChecks } from './digests.ts';
 
@@ -24,13 +24,13 @@ export type Rejudged =
       readonly row?: DecisionRow | undefined;
     };
 
-export function recallAnswer({ row, captured = {}, refusal, noAnswer }: Visit): Answer {
+export function recallAnswer({ row, captured = {}, refusal, noAnswer }: RecordedVisit): Answer {
   return { row: row?.index, captured, refusal, noAnswer };
 }
 
 export function rejudgeStep(
   step: Step,
-  visit: Visit,
+  visit: RecordedVisit,
   variables: Readonly<Record<string, string>>,
 ): Rejudged {
   if (visit.checks === digestChecks(step)) return { kind: 'holds', answer: recallAnswer(visit) };
@@ -41,7 +41,7 @@ export function rejudgeStep(
   return findFailure(step, visit, verdict) ?? { kind: 'holds', answer: verdict };
 }
 
-function findFailure(step: Step, visit: Visit, verdict: Verdict): Rejudged | undefined {
+function findFailure(step: Step, visit: RecordedVisit, verdict: Verdict): Rejudged | undefined {
   const lost = visit.row && findLostRow(step, visit.row, verdict.row);
   if (lost !== undefined) {
     const message = `The row no longer matches the recorded output, which matched ${visit.row?.when}`;

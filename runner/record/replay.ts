@@ -4,7 +4,7 @@
 // nothing, but it finds the other edits on the way.
 import type { Plan } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
-import type { Trace, Visit } from '../model/trace.ts';
+import type { RecordedVisit, Trace } from '../model/trace.ts';
 import { usedNames } from '../model/used-names.ts';
 import type { DiffLine } from '../model/verdict.ts';
 import { createProgram } from '../run/walk.ts';
@@ -27,7 +27,7 @@ export interface ReplayedStep {
   readonly file: string;
   readonly step: Step;
   /** Absent: the recorded run did not execute it. */
-  readonly visit?: Visit | undefined;
+  readonly visit?: RecordedVisit | undefined;
   /** The row that is followed, among the page's own and the shared ones. */
   readonly row?: number | undefined;
   readonly captured: Readonly<Record<string, string>>;
@@ -68,7 +68,7 @@ class Replayer {
   readonly #path: ReplayedStep[] = [];
   readonly #stale: StaleReason[] = [];
   /** The visits that have not been used yet. */
-  readonly #left: Visit[];
+  readonly #left: RecordedVisit[];
   #state: WalkState;
 
   constructor(source: ReplaySource, program: Program, state: WalkState) {
@@ -130,8 +130,8 @@ class Replayer {
   }
 
   /** Takes the next visit if it is of this step, which may have been renamed or edited. Passes over removed steps. */
-  #findVisit({ file, step }: Position): Visit | undefined {
-    const isOfStep = (visit: Visit): boolean =>
+  #findVisit({ file, step }: Position): RecordedVisit | undefined {
+    const isOfStep = (visit: RecordedVisit): boolean =>
       visit.file === this.#source.locate(file) &&
       (visit.command === digestCommand(step) ||
         (visit.id === step.id && !this.#hasCommand(visit) && !step.isByHand));
@@ -148,7 +148,7 @@ class Replayer {
   }
 
   /** Whether the walk can still come to a step with the command of this visit. */
-  #hasCommand({ file, command }: Visit): boolean {
+  #hasCommand({ file, command }: RecordedVisit): boolean {
     const { route, runbook } = this.#source.plan;
     const page = [runbook.file, ...Object.keys(route?.pages ?? {})].find(
       (each) => this.#source.locate(each) === file,
@@ -173,7 +173,7 @@ class Replayer {
     return passed;
   }
 
-  #takeManual({ file, step }: Position, visit: Visit): StepResult | undefined {
+  #takeManual({ file, step }: Position, visit: RecordedVisit): StepResult | undefined {
     this.#shell.assign(visit.shell);
     const instruction = this.#shell.fill(step.code);
     const { names = [], hasHandedOver } = this.#source.trace;
@@ -189,7 +189,7 @@ class Replayer {
   }
 
   /** Returns undefined if it is not known how the page goes on. */
-  #judge({ file, step }: Position, visit: Visit): Answer | undefined {
+  #judge({ file, step }: Position, visit: RecordedVisit): Answer | undefined {
     const spot = { file, span: step.span };
     if (visit.command !== digestCommand(step))
       this.#note(spot, `The command of \`${step.id}\` has changed`);
@@ -211,7 +211,7 @@ class Replayer {
   }
 
   /** A program may read a capture from its environment, although no step names it. */
-  #compareCaptures(spot: Spot, { captured = {} }: Visit, answer: Answer): void {
+  #compareCaptures(spot: Spot, { captured = {} }: RecordedVisit, answer: Answer): void {
     const known = this.#shell.variables;
     const [before, now] = [
       { ...known, ...captured },
@@ -221,7 +221,7 @@ class Replayer {
     if (name !== undefined) this.#note(spot, `\`${name}\` would get another value, or none`);
   }
 
-  #hasSameValues(spot: Spot, step: Step, { values = {} }: Visit): boolean {
+  #hasSameValues(spot: Spot, step: Step, { values = {} }: RecordedVisit): boolean {
     // After an edit that could not be judged, the values are a guess, and so is a difference.
     if (this.#stale.length > 0) return true;
     const name = usedNames(step).find((each) => !this.#shell.mayHave(each, values[each]));

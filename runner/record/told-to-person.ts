@@ -3,7 +3,7 @@ import { describeWhen } from '../model/decision.ts';
 import { containsPhrase } from '../model/instruction.ts';
 import type { Step } from '../model/runbook.ts';
 import { joinStreams } from '../model/screen-text.ts';
-import type { Visit } from '../model/trace.ts';
+import type { RecordedVisit } from '../model/trace.ts';
 import { describeUnasked } from '../run/asked-by-hand.ts';
 import { type Briefing, type Diagnosis, findVagueness, noteOutput } from '../run/hand-over.ts';
 
@@ -13,7 +13,7 @@ export class ToldToPerson {
   #isWhole = true;
 
   /** `depth` is the number of rows that have led into the step's section. */
-  noteOutput(step: Step, row: number | undefined, { output }: Visit, depth: number): void {
+  noteOutput(step: Step, row: number | undefined, { output }: RecordedVisit, depth: number): void {
     const followed = step.decision?.rows[row ?? -1];
     const chosen = followed && { when: describeWhen(followed) };
     this.#isWhole &&= output !== undefined;

@@ -6,7 +6,7 @@ import { describeWhen } from '../model/decision.ts';
 import type { Plan } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
 import { namesNeededBy } from '../model/step-variables.ts';
-import type { ProvedUndo, Trace, Visit, VisitOutput } from '../model/trace.ts';
+import type { ProvedUndo, RecordedVisit, Trace, VisitOutput } from '../model/trace.ts';
 import { usedNames } from '../model/used-names.ts';
 import { digestChecks, digestCommand, digestUndo } from './digests.ts';
 import { listPlaces } from './places.ts';
@@ -19,7 +19,7 @@ const outputBytesMax = 16 * 1024;
 export class Tracer {
   readonly #start: Pick<Trace, 'values' | 'alert' | 'names'>;
   readonly #keepsOutput: boolean;
-  readonly #visits: Visit[] = [];
+  readonly #visits: RecordedVisit[] = [];
   readonly #undos: ProvedUndo[] = [];
 
   constructor(start: Pick<Trace, 'values' | 'alert' | 'names'>, keepsOutput: boolean) {
@@ -82,7 +82,7 @@ export class Tracer {
   }
 }
 
-function describeVisit(file: string, step: Step, durationMs: number): Visit {
+function describeVisit(file: string, step: Step, durationMs: number): RecordedVisit {
   return {
     file,
     id: step.id,

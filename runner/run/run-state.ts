@@ -53,7 +53,7 @@ export class RunState {
   ending: Ending | undefined;
   heldBack: HeldBack | undefined;
   /** The first step that did not hold, in any phase. */
-  doubted: Step | undefined;
+  failedCheck: Step | undefined;
   /** A scenario stands in for one step by hand. */
   hasStoodIn = false;
   /** In a scenario, what a person would have before them if the page handed over now. */

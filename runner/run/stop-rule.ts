@@ -24,11 +24,11 @@ export class StopRule {
   readonly #waiting: WaitingSteps | undefined;
   #stoppedAt: Step | undefined;
   /** The first step that did not hold. */
-  #doubted: Step | undefined;
+  #failedCheck: Step | undefined;
 
-  /** `doubted`: a step of an earlier phase that did not hold. */
-  constructor(plan: Plan, keepsGoing: boolean, doubted?: Step) {
-    this.#doubted = doubted;
+  /** `failedCheck`: a step of an earlier phase that did not hold. */
+  constructor(plan: Plan, keepsGoing: boolean, failedCheck?: Step) {
+    this.#failedCheck = failedCheck;
     this.#plan = plan;
     this.#waiting = keepsGoing ? new WaitingSteps(plan) : undefined;
   }
@@ -41,7 +41,7 @@ export class StopRule {
 
   /** Undefined if the step may start. */
   reasonToSkip(step: Step): string | undefined {
-    const check = this.#doubted;
+    const check = this.#failedCheck;
     let cause = this.#waiting === undefined ? this.#stoppedAt : this.#waiting.find(step);
     if (cause === undefined && check !== undefined && this.isAtStake(step)) {
       this.heldBack = { check, change: step };
@@ -54,7 +54,7 @@ export class StopRule {
   }
 
   note(step: Step, { hasHeld, goesOn, isShellLost }: StepEnd): void {
-    if (!hasHeld) this.#doubted ??= step;
+    if (!hasHeld) this.#failedCheck ??= step;
     if (goesOn) return;
     this.#stoppedAt ??= step;
     this.#waiting?.add(step, isShellLost);

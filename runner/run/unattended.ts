@@ -41,7 +41,7 @@ export async function runUnattended(
   const rule = new StopRule(
     run.plan,
     run.context.keepGoing === true && isPage,
-    phase.kind === 'mitigation' ? undefined : run.doubted,
+    phase.kind === 'mitigation' ? undefined : run.failedCheck,
   );
   let isStopped = false;
   const read: PhaseShell['read'] = (names) => readShell(run, phase, session, names);
@@ -61,7 +61,7 @@ export async function runUnattended(
     const taken = await take(run, visited, { session, read, limit });
     const { row, captured, noAnswer, refusal, ...end } = taken;
     rule.note(step, end);
-    if (!end.hasHeld && phase.kind !== 'mitigation') run.doubted ??= step;
+    if (!end.hasHeld && phase.kind !== 'mitigation') run.failedCheck ??= step;
     isStopped ||= !end.goesOn;
     const outcome = step.skipReason || step.isForLater ? 'skip' : end.hasHeld ? 'pass' : 'fail';
     const request = isStopped && phase.kind !== 'always' ? 'stop' : undefined;
@@ -166,8 +166,8 @@ async function take(
   if (output !== undefined) run.diagnoses = noteOutput(run.diagnoses, plain, output, depth);
   const report = await auditStep(run, step, plain, read);
   const caveat = visit.undoes && describeCaveat(visit.undoes.change);
-  const doubts = [...replaced.values(), ...(caveat ? [caveat] : [])];
-  const warnings = [...(report.warnings ?? []), ...doubts.map((text) => masker.mask(text))];
+  const caveats = [...replaced.values(), ...(caveat ? [caveat] : [])];
+  const warnings = [...(report.warnings ?? []), ...caveats.map((text) => masker.mask(text))];
   run.finish(warnings.length > 0 ? { ...report, warnings } : report, visit);
   // A change that was refused has nothing to undo.
   if (!end.hasHeld || end.refusal !== undefined) return end;

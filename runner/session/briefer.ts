@@ -16,9 +16,9 @@ import type { SavedShell } from './journal/replay.ts';
 import {
   describeAbove,
   describeRuns,
-  type Standing,
-  standingsNear,
-  standingsOf,
+  readStepStatuses,
+  type StepStatus,
+  statusesNear,
 } from './journal/step-history.ts';
 import { describeLoss, describeMissing, findObstacle, fingerprint } from './shell-news.ts';
 import type { Variables } from './variables.ts';
@@ -135,14 +135,14 @@ export class Briefer {
     const { step } = turn;
     const [steps, place] = [this.stepsAround(turn), this.placeOf(turn)];
     const { view, news, isUnexpected } = await this.#inspect(turn, probes);
-    const standings = standingsOf(journal);
+    const statuses = readStepStatuses(journal);
     const change = turn.undoes?.change;
     const used = [...new Set([...usedNames({ ...step, each: [] }), ...(change?.lost ?? [])])];
-    const near = standingsNear(standings, place);
+    const near = statusesNear(statuses, place);
     const missing = used.filter((name) => this.#isMissing(name, turn, view, near));
     const caveat = change && describeCaveat(change);
-    const doubts = [
-      ...this.#doubts(step, view),
+    const cautions = [
+      ...this.#cautions(step, view),
       ...missing.map((name) => describeMissing(name, step)),
       ...(caveat ? [`${caveat}.`] : []),
     ];
@@ -151,8 +151,8 @@ export class Briefer {
     const briefing = {
       values: Object.fromEntries(known.map((name) => [name, this.#shown(name, view)])),
       directory: directory && variables.masker.mask(directory),
-      above: describeAbove(steps.slice(0, steps.indexOf(step)), standings, place),
-      warnings: [...this.#history(step, nameOf(place), standings), ...doubts].map((text) =>
+      above: describeAbove(steps.slice(0, steps.indexOf(step)), statuses, place),
+      warnings: [...this.#history(step, nameOf(place), statuses), ...cautions].map((text) =>
         variables.masker.mask(text),
       ),
     };
@@ -162,7 +162,7 @@ export class Briefer {
       missing,
       obstacle: findObstacle(turn, view),
       ...(news !== undefined && { news: variables.masker.mask(news) }),
-      isSurprising: isUnexpected || doubts.length > 0,
+      isSurprising: isUnexpected || cautions.length > 0,
       state: JSON.stringify([place, this.#shells, values, briefing]),
     };
   }
@@ -232,7 +232,7 @@ export class Briefer {
     name: string,
     turn: StepTurn,
     { values }: ShellView,
-    standings: ReadonlyMap<string, Standing>,
+    statuses: ReadonlyMap<string, StepStatus>,
   ): boolean {
     const { plan, variables } = this.#of;
     const { step } = turn;
@@ -250,7 +250,7 @@ export class Briefer {
         : other.captures.includes(name);
     const above = steps.slice(0, steps.indexOf(step)).filter(sets);
     if (above.some(({ captures }) => captures.includes(name))) return true;
-    if (above.length > 0) return above.every(({ id }) => standings.get(id)?.outcome !== 'pass');
+    if (above.length > 0) return above.every(({ id }) => statuses.get(id)?.outcome !== 'pass');
     const uses = variablesUsedBy(step).filter((use) => use.name === name);
     const canDoWithout = !isChange(step) && uses.every(({ hasFallback }) => hasFallback);
     if (canDoWithout || Object.hasOwn(plan.target?.env ?? {}, name)) return false;
@@ -259,7 +259,7 @@ export class Briefer {
   }
 
   /** Reasons to doubt that the step finds what the steps above left. */
-  #doubts(step: Step, view: ShellView): readonly string[] {
+  #cautions(step: Step, view: ShellView): readonly string[] {
     const before = this.#of.earlier?.environment ?? {};
     const other = Object.entries(this.environmentOf(step))
       .filter(([name, print]) => Object.hasOwn(before, name) && before[name] !== print)
@@ -272,7 +272,7 @@ export class Briefer {
     return [...other, ...called, ...unread];
   }
 
-  #history(step: Step, name: string, standings: ReadonlyMap<string, Standing>): readonly string[] {
+  #history(step: Step, name: string, statuses: ReadonlyMap<string, StepStatus>): readonly string[] {
     const { plan, journal, cwd } = this.#of;
     // Programs read variables that no command names, and any command may depend on the directory.
     const lost = describeParts({
@@ -283,10 +283,10 @@ export class Briefer {
     const others =
       isChange(step) || step.isByHand ? otherRunsOf(plan.runbook.file, journal, cwd) : [];
     const elsewhere = others
-      .map((other) => describeRuns(standingsOf(other).get(name), `in \`${other.path}\``))
+      .map((other) => describeRuns(readStepStatuses(other).get(name), `in \`${other.path}\``))
       .find((text) => text !== undefined);
     return [
-      describeRuns(standings.get(name), 'in this run'),
+      describeRuns(statuses.get(name), 'in this run'),
       elsewhere,
       this.#newShellAt && `The shell was replaced by a new one before \`${this.#newShellAt}\`.`,
       lost && `Lost with an earlier shell: ${lost}.`,

@@ -2,7 +2,7 @@
 // which changes are in effect and how to take them back.
 import { relative, resolve } from 'node:path';
 import { isHostTrouble } from '../errors.ts';
-import type { EntryOf, Start, Witness } from '../incident/record.ts';
+import type { EntryOf, Start, Witness } from '../incident/entries.ts';
 import type { Masker } from '../mask/masker.ts';
 import { maskerOf } from '../mask/plan-masker.ts';
 import { mayChange, type Plan } from '../model/plan.ts';

@@ -1,8 +1,8 @@
 // Lets `guide` go on with an incident from a browser, which a link or a saved file has brought.
 import { UserError } from '../errors.ts';
+import { parseIncident, type SharedIncident } from '../incident/entries.ts';
 import type { PageLibrary } from '../incident/library.ts';
 import { decodeIncident } from '../incident/link.ts';
-import { parseIncident, type SharedIncident } from '../incident/record.ts';
 import type { GuideRequest } from './guide-request.ts';
 import { readJournalFile } from './journal/file.ts';
 import { importIncident } from './journal/import.ts';

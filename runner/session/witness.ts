@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { hostname, userInfo } from 'node:os';
 import { readProcess } from '../execute/process-table.ts';
-import type { Witness } from '../incident/record.ts';
+import type { Witness } from '../incident/entries.ts';
 import type { Plan } from '../model/plan.ts';
 import type { Io } from '../system/io.ts';
 

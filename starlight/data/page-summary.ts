@@ -21,7 +21,7 @@ export const verdicts = [
   'passed',
 ] as const;
 
-export type Verdict = (typeof verdicts)[number];
+export type PageVerdict = (typeof verdicts)[number];
 
 /** `steps` are the page's own, and `page` is another page that its tests pass through. */
 export type Change = 'steps' | Exclude<StaleReason['kind'], 'never-run'>;
@@ -30,7 +30,7 @@ export type Failure = NonNullable<CarriedRun['failure']> & { readonly run: Carri
 
 export interface PageSummary {
   /** It is `passed` only if every test has passed, on the pages and inputs as they are now. */
-  readonly verdict: Verdict;
+  readonly verdict: PageVerdict;
   /** Relative to the config's folder, like all paths in a record. */
   readonly file: string;
   /** The tests that begin on the page, or execute one of its steps. */
@@ -86,7 +86,7 @@ function chooseVerdict({
   failures,
   changes,
   neverRun,
-}: Omit<PageSummary, 'verdict'>): Verdict {
+}: Omit<PageSummary, 'verdict'>): PageVerdict {
   if (runs.length === 0) return 'never run';
   if (failures.some(({ run }) => run.outcome === 'fail')) return 'failed';
   if (failures.length > 0) return 'could not judge';

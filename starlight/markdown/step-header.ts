@@ -3,14 +3,14 @@ import type { Step } from '../../runner/index.ts';
 import { inEnglish, type StepText } from '../labels/steps.ts';
 import { durationFromMs, durationInWords } from '../text/duration.ts';
 import { escapeHtml } from '../text/html.ts';
-import { doubtSlot, verdictSlot } from '../text/verdict-badge.ts';
+import { badgeSlot, verdictSlot } from '../text/verdict-badge.ts';
 
 type Steps = readonly [Step, ...Step[]];
 
 /** Returns HTML. The steps of a transcript share their attributes. An ordinary step that has passed its test has an empty header. */
 export function stepHeader(steps: Steps, t = inEnglish): string {
   const own = facts(steps[0], t).map(fact).join('');
-  return `<div class="step-head not-content">${own}${doubtSlot(steps.map(({ id }) => id))}</div>`;
+  return `<div class="step-head not-content">${own}${badgeSlot(steps.map(({ id }) => id))}</div>`;
 }
 
 /** Returns HTML with the name and the test result of each step. The anchor of the first one is its whole group. */

@@ -1,10 +1,10 @@
 // The last results of all runbooks, for programs. They appear as one run, which has the time of the newest.
-import type { Verdict } from '../data/page-summary.ts';
+import type { PageVerdict } from '../data/page-summary.ts';
 import { readPage } from '../data/site-data.ts';
 import { listPageResults } from '../data/site-figures.ts';
 
 /** Every other verdict is `skip`, so that no program takes an outdated result for a pass. */
-const outcomes: Partial<Record<Verdict, string>> = {
+const outcomes: Partial<Record<PageVerdict, string>> = {
   passed: 'pass',
   failed: 'fail',
   'could not judge': 'error',

@@ -1,8 +1,8 @@
 // A small picture of a verdict, for pages that cannot use the site's styles.
-import type { Verdict } from '../data/page-summary.ts';
+import type { PageVerdict } from '../data/page-summary.ts';
 import { escapeHtml } from './html.ts';
 
-const colours: Readonly<Partial<Record<Verdict, string>>> = {
+const colours: Readonly<Partial<Record<PageVerdict, string>>> = {
   passed: '#1f7a3f',
   failed: '#b3261e',
   'could not judge': '#8a5a00',
@@ -12,7 +12,7 @@ const colours: Readonly<Partial<Record<Verdict, string>>> = {
 const characterWidth = 6.6;
 const margin = 8;
 
-export function badgeSvg(label: string, text: string, verdict: Verdict): string {
+export function badgeSvg(label: string, text: string, verdict: PageVerdict): string {
   const left = Math.ceil(label.length * characterWidth) + 2 * margin;
   const right = Math.ceil(text.length * characterWidth) + 2 * margin;
   const title = escapeHtml(`${label}: ${text}`);

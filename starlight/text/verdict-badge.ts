@@ -15,8 +15,8 @@ export function verdictSlot(stepId: string): string {
 }
 
 /** Placeholder in the header of a step or a transcript. It stays empty if their tests have passed. */
-export function doubtSlot(stepIds: readonly string[]): string {
-  return `<span data-doubt-of="${escapeHtml(stepIds.join(' '))}"></span>`;
+export function badgeSlot(stepIds: readonly string[]): string {
+  return `<span data-badge-of="${escapeHtml(stepIds.join(' '))}"></span>`;
 }
 
 /** Replaces all placeholders. If no step has a verdict, the page says once that it is untested, and its steps say nothing. */
@@ -30,10 +30,10 @@ export function fillVerdictSlots(
       const verdict = verdicts.get(id);
       return verdict?.word === 'passed' ? verdictBadge(verdict, wording) : '';
     })
-    .replaceAll(/<span data-doubt-of="([^"]+)"><\/span>/g, (_, ids: string) => {
-      const doubtful = ids.split(' ').find((id) => verdicts.get(id)?.word !== 'passed');
-      if (doubtful === undefined || verdicts.size === 0) return '';
-      const verdict = verdicts.get(doubtful);
+    .replaceAll(/<span data-badge-of="([^"]+)"><\/span>/g, (_, ids: string) => {
+      const notPassed = ids.split(' ').find((id) => verdicts.get(id)?.word !== 'passed');
+      if (notPassed === undefined || verdicts.size === 0) return '';
+      const verdict = verdicts.get(notPassed);
       if (verdict !== undefined) return verdictBadge(verdict, wording);
       const text = useHtmlLabels(testLabels, wording)('tests.untested');
       return `<span class="badge" data-pagefind-ignore>${text}</span>`;

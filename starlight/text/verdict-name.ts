@@ -1,5 +1,5 @@
 // Verdicts in the reader's language. Their English names stay in attributes, for styles.
-import type { Verdict } from '../data/page-summary.ts';
+import type { PageVerdict } from '../data/page-summary.ts';
 import { testLabels } from '../labels/tests.ts';
 import { useLabels, type Wording } from '../labels/translate.ts';
 
@@ -12,6 +12,6 @@ const keys = {
   'partly tested': 'partly',
 } as const;
 
-export function nameVerdict(word: Verdict, wording: Wording): string {
+export function nameVerdict(word: PageVerdict, wording: Wording): string {
   return useLabels(testLabels, wording)(`verdict.${keys[word]}`);
 }

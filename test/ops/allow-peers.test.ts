@@ -1,13 +1,13 @@
 // Which exceptions `node allow-peers` plans, where it saves them, and when it leaves them to another owner.
 import { assert, expect, test } from 'vitest';
 import {
+  type FirewallSurvey,
   planExceptions,
-  type Survey,
   saveLines,
 } from '../../ops/commands/node/allow-peers/plan.ts';
 import { nft, traceRules, ufw } from './doctor/rules.ts';
 
-function plan(lines: readonly string[], survey: Partial<Survey> = {}) {
+function plan(lines: readonly string[], survey: Partial<FirewallSurvey> = {}) {
   const [block, ...more] = traceRules(lines);
   assert(block);
   const { exceptions, ...rest } = planExceptions([block, ...more], {

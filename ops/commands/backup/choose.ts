@@ -14,8 +14,8 @@ import {
 import { chooseReader, requireHosts, requireLeftOut } from '../../procedures/backup/nodes.ts';
 import { chooseEpoch, isRestored, requireAllNodes } from '../../procedures/backup/restore.ts';
 import { formatMoment } from '../../procedures/backup/state.ts';
-import { note } from '../../procedures/desk.ts';
 import { carryMs } from '../../procedures/snapshot/on-node.ts';
+import { note } from '../../procedures/terminal.ts';
 import { askBackups } from './ask-engram.ts';
 import { observeHosts, runEngramOnHosts } from './hosts.ts';
 

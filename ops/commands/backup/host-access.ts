@@ -14,8 +14,8 @@ import {
 import type { RevertState, RevertTask } from '../../procedures/backup/revert.ts';
 import type { Hosts, NodeOutcome, RestoreRequest } from '../../procedures/backup/state.ts';
 import { awaitAllCopies, type Within } from '../../procedures/cluster-state.ts';
-import { note } from '../../procedures/desk.ts';
 import type { Access } from '../../procedures/rules.ts';
+import { note } from '../../procedures/terminal.ts';
 import { askBackups, countWrites, splitError, tryRestore } from './ask-engram.ts';
 import { listRestoreWords, type RunEngram } from './engram-words.ts';
 import { askHealth, measureHosts, observeHosts, runEngramOnHosts } from './hosts.ts';

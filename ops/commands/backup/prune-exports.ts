@@ -3,9 +3,9 @@ import { Failure } from '../../cli/failure.ts';
 import { print } from '../../cli/output.ts';
 import { findClusterId } from '../../client/cluster-id.ts';
 import type { Connection } from '../../client/connection.ts';
-import { note, openDesk, type WorkOptions } from '../../procedures/desk.ts';
 import { Lock } from '../../procedures/lock.ts';
 import { readOn } from '../../procedures/snapshot/on-node.ts';
+import { note, openTerminal, type WorkOptions } from '../../procedures/terminal.ts';
 
 export type ExportRule = {
   readonly source: string;
@@ -23,7 +23,7 @@ export async function pruneExports(
   if (reader === undefined) throw new Failure('could-not', 'No node is serving');
   const nodes = (await connection.all()).map(({ id }) => id);
   const work = { why: 'prune snapshots', nodes, isRepair: true };
-  const lock = new Lock(openDesk(connection).marks, work, during);
+  const lock = new Lock(openTerminal(connection).marks, work, during);
   const words = [
     ...(await composePruning(connection, rule)),
     ...(dryRun ? ['--dry-run'] : []),

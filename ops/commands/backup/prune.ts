@@ -11,9 +11,9 @@ import {
   type PruneTask,
   pruneRules,
 } from '../../procedures/backup/prune.ts';
-import { openDesk, type WorkOptions } from '../../procedures/desk.ts';
 import { runProcedure } from '../../procedures/frame.ts';
 import type { Access } from '../../procedures/rules.ts';
+import { openTerminal, type WorkOptions } from '../../procedures/terminal.ts';
 import { pruneExports } from './prune-exports.ts';
 
 type Options = WorkOptions & {
@@ -44,7 +44,7 @@ export async function pruneSnapshots(options: Options): Promise<void> {
       hint: 'delete old folders in `snapshots` with `kubectl exec`',
     });
   const rules = pruneRules({ keepLast: Number(options.keepLast) });
-  await runProcedure({ rules, access: accessPrune(connection) }, openDesk(connection), options);
+  await runProcedure({ rules, access: accessPrune(connection) }, openTerminal(connection), options);
 }
 
 function accessPrune(

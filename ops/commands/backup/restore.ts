@@ -10,8 +10,8 @@ import { restoreRules } from '../../procedures/backup/restore.ts';
 import { revertRules } from '../../procedures/backup/revert.ts';
 import type { RestoreRequest } from '../../procedures/backup/state.ts';
 import type { Within } from '../../procedures/cluster-state.ts';
-import { createDesk, openDesk, type WorkOptions } from '../../procedures/desk.ts';
 import { runProcedure } from '../../procedures/frame.ts';
+import { createTerminal, openTerminal, type WorkOptions } from '../../procedures/terminal.ts';
 import { accessRestore, accessRevert } from './host-access.ts';
 import { accessPods } from './pods/access.ts';
 import { podMarks } from './pods/marks.ts';
@@ -40,13 +40,13 @@ export async function restoreCluster(options: Options): Promise<void> {
       hint: 'run it on your own machine, with ENGRAM_OPS_POD set',
     });
   const request = { ...wanted, clusterId: connection.clusterId };
-  const desk = openDesk(connection);
+  const terminal = openTerminal(connection);
   if (options.revert) {
     const access = accessRevert(connection, request, within);
-    return await runProcedure({ rules: revertRules(request), access }, desk, options);
+    return await runProcedure({ rules: revertRules(request), access }, terminal, options);
   }
   const access = accessRestore(connection, request, within);
-  await runProcedure({ rules: restoreRules(request), access }, desk, options);
+  await runProcedure({ rules: restoreRules(request), access }, terminal, options);
 }
 
 async function restorePods(
@@ -64,6 +64,6 @@ async function restorePods(
   const rules = isRevert ? podRevertRules(request) : podRestoreRules(request);
   const access = accessPods({ request, operator, within, isRevert });
   // Pods have no baseline of their hosts.
-  const desk = createDesk(podMarks, () => Promise.resolve());
-  await runProcedure({ rules, access }, desk, options);
+  const terminal = createTerminal(podMarks, () => Promise.resolve());
+  await runProcedure({ rules, access }, terminal, options);
 }

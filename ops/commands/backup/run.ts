@@ -9,9 +9,9 @@ import type { Connection, ConnectOptions } from '../../client/connection.ts';
 import { listNodes } from '../../client/maintenance/nodes.ts';
 import { describeReading, isBlocking, readMarks } from '../../client/maintenance/store.ts';
 import { connect } from '../../connect/connect.ts';
-import { note } from '../../procedures/desk.ts';
 import { readOn, runOn } from '../../procedures/snapshot/on-node.ts';
 import { exportSnapshot, takeSnapshot } from '../../procedures/snapshot/take.ts';
+import { note } from '../../procedures/terminal.ts';
 import { composePruning } from './prune-exports.ts';
 
 export type BackupRunOptions = ConnectOptions & {

@@ -7,8 +7,8 @@ import type { Target } from '../../client/targets.ts';
 import { connect } from '../../connect/connect.ts';
 import { type Measured, measure } from './measured.ts';
 import {
+  type CapacityPlan,
   cautions,
-  type Plan,
   type PlanInput,
   type Projection,
   planFor,
@@ -147,7 +147,7 @@ function describe(
 
 function verdictOf(
   { nodes, growth }: PlanInput,
-  { nodesNeeded, decidedBy }: Plan,
+  { nodesNeeded, decidedBy }: CapacityPlan,
   target: number | undefined,
   enough: boolean | null,
 ): string {

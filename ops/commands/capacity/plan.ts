@@ -19,7 +19,7 @@ export type PlanInput = {
 /** `copies`: the load would fit on fewer nodes than a space has copies. */
 type Decider = Resource | 'copies';
 
-export type Plan = {
+export type CapacityPlan = {
   readonly nodesNeeded: number;
   readonly decidedBy: Decider;
   /** Nodes that each resource needs on its own. */
@@ -27,7 +27,7 @@ export type Plan = {
 };
 
 /** The largest ceil(nodes × growth × used ÷ 70 %) of all resources, and never fewer nodes than copies. */
-export function planFor(input: PlanInput): Plan {
+export function planFor(input: PlanInput): CapacityPlan {
   const neededFor = forEach((resource) => ceiling(work(input, resource) / utilisationTarget));
   const tightest = resources.reduce((a, b) => (neededFor[b] > neededFor[a] ? b : a));
   const isLoad = neededFor[tightest] >= input.copies;

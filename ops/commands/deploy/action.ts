@@ -26,9 +26,9 @@ import {
   deploymentRules,
   type NewHost,
 } from '../../procedures/deployment.ts';
-import { note, openDesk, type WorkOptions } from '../../procedures/desk.ts';
 import { runProcedure } from '../../procedures/frame.ts';
 import type { Access } from '../../procedures/rules.ts';
+import { note, openTerminal, type WorkOptions } from '../../procedures/terminal.ts';
 import { secretPath, writeConfiguration } from './configuration.ts';
 
 type Options = WorkOptions & { readonly within: string };
@@ -62,7 +62,7 @@ export async function deploy(nodes: readonly string[], options: Options): Promis
     act: ({ kind }) => acts[kind](),
     measure: async () => ({ cluster: await readCluster(connection), pinnedId: readPinnedId() }),
   };
-  await runProcedure({ rules: deploymentRules(nodes), access }, openDesk(connection), options);
+  await runProcedure({ rules: deploymentRules(nodes), access }, openTerminal(connection), options);
 }
 
 function readPinnedId(): string | null {

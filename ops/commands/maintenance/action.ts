@@ -15,7 +15,7 @@ import {
 } from '../../client/maintenance/store.ts';
 import { adviseOnLogin, isHostName } from '../../client/ssh.ts';
 import { connect } from '../../connect/connect.ts';
-import { nameOperator } from '../../procedures/desk.ts';
+import { nameOperator } from '../../procedures/terminal.ts';
 
 type Options = ConnectOptions & DuringOption & { readonly all?: boolean };
 type Survey = { readonly connection: Connection; readonly readings: readonly MarkReading[] };

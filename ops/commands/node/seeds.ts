@@ -7,7 +7,7 @@ import { findSeeds } from '../../client/edit/seeds.ts';
 import { ports } from '../../client/ports.ts';
 import { remoteOn } from '../../client/ssh.ts';
 import type { Cluster } from '../../procedures/cluster.ts';
-import { note } from '../../procedures/desk.ts';
+import { note } from '../../procedures/terminal.ts';
 import { withNode } from './add/configuration.ts';
 
 export type SeedList = {

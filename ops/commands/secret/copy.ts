@@ -9,8 +9,8 @@ import { readMarks, refuseMarked } from '../../client/maintenance/store.ts';
 import { get } from '../../client/node-api.ts';
 import { engramWord, remoteOn, requireHost } from '../../client/ssh.ts';
 import { connect } from '../../connect/connect.ts';
-import type { WorkOptions } from '../../procedures/desk.ts';
 import { restartSilently } from '../../procedures/restart/restart.ts';
+import type { WorkOptions } from '../../procedures/terminal.ts';
 import { readSecret, readSecretFiles, refusePods, type SecretFiles, writeSecret } from './files.ts';
 
 type Options = WorkOptions & { readonly revert?: boolean };

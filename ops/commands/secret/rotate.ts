@@ -10,7 +10,6 @@ import { listNodes } from '../../client/maintenance/nodes.ts';
 import { connect } from '../../connect/connect.ts';
 import { requireHealthy } from '../../procedures/cluster.ts';
 import { readCluster, readDamage, readProblems } from '../../procedures/cluster-state.ts';
-import { openDesk, type WorkOptions } from '../../procedures/desk.ts';
 import { runProcedure } from '../../procedures/frame.ts';
 import { hasOwnDrain } from '../../procedures/restart/drain.ts';
 import { readTurns, restartInTurn } from '../../procedures/restart/turn.ts';
@@ -22,6 +21,7 @@ import {
   rotationRules,
 } from '../../procedures/secret/rotation.ts';
 import type { NodeSecrets, Round, Secret } from '../../procedures/secret/rounds.ts';
+import { openTerminal, type WorkOptions } from '../../procedures/terminal.ts';
 import {
   checksum,
   readSecret,
@@ -61,7 +61,7 @@ export async function rotateSecret(options: Options): Promise<void> {
       isSaved: existsSync(path) && readFileSync(path, 'utf8') === pair.new,
     }),
   };
-  await runProcedure({ rules: rotationRules(path), access }, openDesk(connection), options);
+  await runProcedure({ rules: rotationRules(path), access }, openTerminal(connection), options);
 }
 
 async function observeSecrets(

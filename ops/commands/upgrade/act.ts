@@ -7,10 +7,10 @@ import { logCommand } from '../../client/log-command.ts';
 import { retryConflicts } from '../../client/retry-conflicts.ts';
 import { findMember } from '../../procedures/cluster.ts';
 import { awaitAllCopies, readCluster, type Within } from '../../procedures/cluster-state.ts';
-import type { WorkOptions } from '../../procedures/desk.ts';
 import { restartInTurn } from '../../procedures/restart/turn.ts';
 import type { Run } from '../../procedures/rules.ts';
 import { exportSnapshot, takeSnapshot } from '../../procedures/snapshot/take.ts';
+import type { WorkOptions } from '../../procedures/terminal.ts';
 import {
   requireIntact,
   type Versions,

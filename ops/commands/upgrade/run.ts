@@ -3,9 +3,9 @@ import { findRelease } from '../../../cluster/contract/functions.ts';
 import { Failure } from '../../cli/failure.ts';
 import { connect } from '../../connect/connect.ts';
 import { parseWithin } from '../../procedures/cluster-state.ts';
-import { openDesk, type WorkOptions } from '../../procedures/desk.ts';
 import { runProcedure } from '../../procedures/frame.ts';
 import type { Access } from '../../procedures/rules.ts';
+import { openTerminal, type WorkOptions } from '../../procedures/terminal.ts';
 import { finalizeRules } from '../../procedures/upgrade/finalize.ts';
 import { rollbackRules } from '../../procedures/upgrade/rollback.ts';
 import type { UpgradeState, Versions } from '../../procedures/upgrade/state.ts';
@@ -30,7 +30,11 @@ export async function upgradeRun(
   const request = { to, finalize, only, destination: parseDestination(options) };
   const site = await openSite(options);
   const access = reachReleases(site, (versions) => findTarget(versions, request));
-  await runProcedure({ rules: upgradeRules(request), access }, openDesk(site.connection), options);
+  await runProcedure(
+    { rules: upgradeRules(request), access },
+    openTerminal(site.connection),
+    options,
+  );
 }
 
 export async function rollBackUpgrade(options: Options & { readonly to?: string }): Promise<void> {
@@ -41,7 +45,7 @@ export async function rollBackUpgrade(options: Options & { readonly to?: string 
     });
   const rules = rollbackRules(options.to?.replace(/^v/, ''));
   const access = reachReleases(site, ({ version }) => version);
-  await runProcedure({ rules, access }, openDesk(site.connection), options);
+  await runProcedure({ rules, access }, openTerminal(site.connection), options);
 }
 
 export async function upgradeFinalize(options: Options): Promise<void> {
@@ -52,7 +56,7 @@ export async function upgradeFinalize(options: Options): Promise<void> {
     act: (task, run) => actOnReleases(site, task, run),
     measure: () => readVersions(site.connection),
   };
-  await runProcedure({ rules, access }, openDesk(site.connection), options);
+  await runProcedure({ rules, access }, openTerminal(site.connection), options);
 }
 
 /** A page passes `none` for a team that has no location for backups. */

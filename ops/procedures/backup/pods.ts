@@ -1,7 +1,7 @@
 // The rules of `backup restore` and its revert for pods, which get new volumes and keep their old ones. Pure.
 import { joinNames } from '../../../host/index.ts';
 import { Refusal } from '../../cli/failure.ts';
-import { judge, type Past, type Plan, planNothing, type Rules } from '../rules.ts';
+import { judge, type Past, type ProcedurePlan, planNothing, type Rules } from '../rules.ts';
 import { noteChoice, requireLogs, requireSnapshot, requireTrials } from './choice.ts';
 import { describeLosses, isUnwritten, refuseRepeat } from './losses.ts';
 import {
@@ -134,7 +134,7 @@ function describePodWork(request: RestoreRequest, state: PodState) {
   return { ...describeWork(request, pods), changesHosts: false };
 }
 
-function planRestore(request: RestoreRequest, state: PodState, past: Past): Plan<PodTask> {
+function planRestore(request: RestoreRequest, state: PodState, past: Past): ProcedurePlan<PodTask> {
   requirePastMoment(request, state.nowMs);
   const title = `restore the cluster to ${formatMoment(request.targetMs)}`;
   const record = findRecord(request, state);
@@ -165,7 +165,10 @@ function planRestore(request: RestoreRequest, state: PodState, past: Past): Plan
   };
 }
 
-function planNewRestore(request: RestoreRequest, state: PodState): Omit<Plan<PodTask>, 'title'> {
+function planNewRestore(
+  request: RestoreRequest,
+  state: PodState,
+): Omit<ProcedurePlan<PodTask>, 'title'> {
   const { hosts, backup } = state;
   requirePods(request, state);
   const { snapshot, cutMs, holders } = requireSnapshot(request.source, backup);
@@ -258,7 +261,7 @@ function planStart(record: PodRecord, count: number): PodTask {
   return { kind: 'start', what, record, count };
 }
 
-function planRevert(request: RestoreRequest, state: PodState, past: Past): Plan<PodTask> {
+function planRevert(request: RestoreRequest, state: PodState, past: Past): ProcedurePlan<PodTask> {
   requirePastMoment(request, state.nowMs);
   const title = `take back the restore to ${formatMoment(request.targetMs)}`;
   const record = findRecord(request, state);

@@ -5,7 +5,7 @@ import {
   type Advice,
   judge,
   type Past,
-  type Plan,
+  type ProcedurePlan,
   type Result,
   type Rules,
   type Task,
@@ -85,8 +85,8 @@ export function restoreRules(
 /** The title has the moment in UTC. With the operator's own words, they can tell that this is the plan they asked for. */
 export function noteWritten<Part extends Task>(
   { written }: RestoreRequest,
-  plan: Plan<Part>,
-): Plan<Part> {
+  plan: ProcedurePlan<Part>,
+): ProcedurePlan<Part> {
   if (written === undefined) return plan;
   return { ...plan, notes: [...plan.notes, `You gave the moment as ${written}`] };
 }
@@ -125,7 +125,11 @@ export function chooseEpoch(
   return Math.max(highest, backup?.highestEpoch ?? 0, ...reverted) + 1;
 }
 
-function planRestore(request: RestoreRequest, state: RestoreState, past: Past): Plan<RestoreTask> {
+function planRestore(
+  request: RestoreRequest,
+  state: RestoreState,
+  past: Past,
+): ProcedurePlan<RestoreTask> {
   const { hosts, backup } = state;
   requirePastMoment(request, state.nowMs);
   requireHosts(request, state);
@@ -169,7 +173,7 @@ function planFinish(
   request: RestoreRequest,
   state: RestoreState,
   past: Past,
-): Omit<Plan<RestoreTask>, 'title'> {
+): Omit<ProcedurePlan<RestoreTask>, 'title'> {
   const { hosts, counts } = state;
   requireLeftOut(
     request,

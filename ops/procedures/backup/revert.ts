@@ -5,7 +5,7 @@ import {
   type Advice,
   judge,
   type Past,
-  type Plan,
+  type ProcedurePlan,
   planNothing,
   type Result,
   type Rules,
@@ -74,7 +74,11 @@ export function revertRules(
   };
 }
 
-function planRevert(request: RestoreRequest, state: RevertState, past: Past): Plan<RevertTask> {
+function planRevert(
+  request: RestoreRequest,
+  state: RevertState,
+  past: Past,
+): ProcedurePlan<RevertTask> {
   const { hosts } = state;
   requirePastMoment(request, state.nowMs);
   requireHosts(request, state);
@@ -114,7 +118,7 @@ function planWithoutSwap(
   request: RestoreRequest,
   state: RevertState,
   past: Past,
-): Plan<RevertTask> {
+): ProcedurePlan<RevertTask> {
   const { hosts } = state;
   const isInterrupted = wasInterrupted(request, past);
   const histories = new Set(

@@ -10,7 +10,7 @@ import {
   refuseUnknownNode,
   requireOthersAlive,
 } from '../cluster.ts';
-import { judge, type Plan, planNothing, type Rules } from '../rules.ts';
+import { judge, type ProcedurePlan, planNothing, type Rules } from '../rules.ts';
 
 /** What a data directory holds. `path` has no links in it. */
 export type OldData = {
@@ -124,7 +124,7 @@ export function explainNeed(
     : `${needed} has no primary, so the disk of ${node} may hold the last copy of some writes`;
 }
 
-function planRebuild(state: RebuildState, request: RebuildRequest): Plan<RebuildTask> {
+function planRebuild(state: RebuildState, request: RebuildRequest): ProcedurePlan<RebuildTask> {
   const { cluster, disk, host } = state;
   const { node } = request;
   if (findMember(cluster, node) === undefined) throw refuseUnknownNode(node);

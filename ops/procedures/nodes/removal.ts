@@ -9,7 +9,7 @@ import {
   requireHealthy,
   requireOthersAlive,
 } from '../cluster.ts';
-import { type Advice, judge, type Plan, planNothing, type Rules } from '../rules.ts';
+import { type Advice, judge, type ProcedurePlan, planNothing, type Rules } from '../rules.ts';
 
 /** The host that has the name of the node that leaves. */
 export type LeavingHost = {
@@ -60,7 +60,7 @@ export function removalRules(request: RemovalRequest): Rules<RemovalState, Remov
       nodes: [node, ...listIds(cluster)],
       changesHosts: true,
     }),
-    plan: (state, past): Plan<RemovalTask> => {
+    plan: (state, past): ProcedurePlan<RemovalTask> => {
       if (findMember(state.cluster, node)) requireRemovable(state, request);
       else if (!(past.isBegun || wasMember(state, node))) throw refuseUnknownNode(node);
       const tasks = planDeparture(state, request);

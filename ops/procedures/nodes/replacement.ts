@@ -1,7 +1,7 @@
 // The rules of `node replace`: an addition, and then the removal of a dead node. Pure.
 import { Refusal } from '../../cli/failure.ts';
 import { findMember, listIds, refuseUnknownNode } from '../cluster.ts';
-import { judge, type Plan, planNothing, type Rules } from '../rules.ts';
+import { judge, type ProcedurePlan, planNothing, type Rules } from '../rules.ts';
 import {
   type AdditionState,
   type AdditionTask,
@@ -61,7 +61,7 @@ function planReplacement(
   state: ReplacementState,
   node: string,
   successor: string,
-): Plan<ReplacementTask> {
+): ProcedurePlan<ReplacementTask> {
   const { cluster, newcomer } = state;
   const isMember = findMember(cluster, node) !== undefined;
   const hasJoined = findMember(cluster, successor) !== undefined;

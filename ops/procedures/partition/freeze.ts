@@ -2,7 +2,7 @@
 import { joinNames } from '../../../host/index.ts';
 import { Refusal } from '../../cli/failure.ts';
 import { refuseUnknownNode } from '../cluster.ts';
-import { judge, type Plan, planNothing, type Rules } from '../rules.ts';
+import { judge, type ProcedurePlan, planNothing, type Rules } from '../rules.ts';
 import {
   acceptsWrites,
   describeSide,
@@ -135,7 +135,7 @@ export function nameCopy({ kind, node, target }: SaveTask): string {
   return kind === 'copy-files' ? `${node}:${target}` : target;
 }
 
-function planFreeze(state: FreezeState, named: readonly string[]): Plan<FreezeTask> {
+function planFreeze(state: FreezeState, named: readonly string[]): ProcedurePlan<FreezeTask> {
   requireNamed(state, named, 'name the side to freeze');
   const sides = groupSides(state.nodes);
   const losers = sides.filter((side) => side.some(({ id }) => named.includes(id)));

@@ -18,20 +18,20 @@ import type { Host } from '../../client/host-file.ts';
 import type { StatefulSet } from '../../client/kubernetes/stateful-set.ts';
 import { listNodes, readValidConfig } from '../../client/maintenance/nodes.ts';
 import { type DuringOption, isBlocking, readMarks } from '../../client/maintenance/store.ts';
-import { mayServe, type Presence, permitStop, type Standing } from './permission.ts';
+import { mayServe, type Participation, type Presence, permitStop } from './permission.ts';
 
 /** `patienceMs`: how long to wait for the cluster to be able to spare the node, if longer than usual. */
 export type Subject = Host &
   DuringOption & { readonly connection: Connection; readonly patienceMs?: number };
 
-export type Assessment = { readonly standing: Standing; readonly look: ViewRound };
+export type Assessment = { readonly participation: Participation; readonly look: ViewRound };
 
 /** Under load, a copy is behind or a node is suspect for a moment. */
 const calmMs = 4_000;
 
 /** The guard of every command that may take a node out of service. Throws a Refusal if a majority needs the node. */
 export async function requirePermission(subject: Subject): Promise<void> {
-  const verdict = permitStop(subject.node, (await assessNode(subject)).standing);
+  const verdict = permitStop(subject.node, (await assessNode(subject)).participation);
   if (verdict instanceof Refusal) throw verdict;
 }
 
@@ -40,10 +40,11 @@ export async function assessNode(subject: Subject): Promise<Assessment> {
   const targets = await subject.connection.targets('named');
   const assess = async (): Promise<Assessment> => {
     const look = await lookAtCluster(targets);
-    return { look, standing: await readStanding(subject, look) };
+    return { look, participation: await readParticipation(subject, look) };
   };
   let assessment = await assess();
-  const isPermitted = () => !(permitStop(subject.node, assessment.standing) instanceof Refusal);
+  const isPermitted = () =>
+    !(permitStop(subject.node, assessment.participation) instanceof Refusal);
   const isPermittedNow = async (): Promise<boolean> => {
     assessment = await assess();
     return isPermitted();
@@ -81,7 +82,7 @@ async function inspectNode(
   return service.isFrozen ? 'frozen' : 'running';
 }
 
-async function readStanding(subject: Subject, look: ViewRound): Promise<Standing> {
+async function readParticipation(subject: Subject, look: ViewRound): Promise<Participation> {
   const { node } = subject;
   const own = look.views.find((view) => view.node === node);
   if (own?.partition.total === 1) return { kind: 'alone' };
@@ -94,7 +95,11 @@ async function readStanding(subject: Subject, look: ViewRound): Promise<Standing
   return await readUnseen(subject, look);
 }
 
-async function readServing(subject: Subject, look: ViewRound, witness: View): Promise<Standing> {
+async function readServing(
+  subject: Subject,
+  look: ViewRound,
+  witness: View,
+): Promise<Participation> {
   const { node, connection, during } = subject;
   const peers = witness.members.filter(({ id, state }) => id !== node && state === 'alive');
   const [groups, marks] = await Promise.all([
@@ -120,7 +125,7 @@ async function readServing(subject: Subject, look: ViewRound, witness: View): Pr
 }
 
 /** The node runs, but neither it nor a majority answers. */
-async function readUnseen(subject: Subject, look: ViewRound): Promise<Standing> {
+async function readUnseen(subject: Subject, look: ViewRound): Promise<Participation> {
   const { views, silent } = look;
   if (views.length === 0 && silent.every(hasExpiredCertificate)) return { kind: 'expired' };
   const config = subject.connection.statefulSet ? null : await readValidConfig(subject);

@@ -10,8 +10,8 @@ import { adviseOnRestore, findHalfRestore } from '../../client/maintenance/half-
 import { type Assessment, assessNode, type Subject } from './assess.ts';
 import { hasOpenDrain } from './drain.ts';
 import { catalog } from './logs.ts';
-import { listStartLosses, type Survey } from './order.ts';
-import { permitStop, type Standing } from './permission.ts';
+import { type DiskSurvey, listStartLosses } from './order.ts';
+import { type Participation, permitStop } from './permission.ts';
 import { needsSurvey, type RestartRequest, type RestartState } from './rules.ts';
 import { surveyDisks } from './survey.ts';
 
@@ -50,7 +50,7 @@ export async function observeRestart(
     restartedAt: service && (await findAutomaticRestart(subject, assessment)),
   };
   if (earlier && isUnchanged(earlier, assessment)) return { ...earlier, ...now };
-  const { standing, look } = assessment;
+  const { participation, look } = assessment;
   const answers = look.views.some((view) => view.node === node);
   const [halfRestore, configErrors, files] = await Promise.all([
     service?.isDown && request.during === undefined
@@ -62,7 +62,7 @@ export async function observeRestart(
   return {
     ...now,
     ...files,
-    disk: isDown(standing) ? null : files.disk,
+    disk: isDown(participation) ? null : files.disk,
     halfRestore: halfRestore === undefined ? null : { what: halfRestore, hint: adviseOnRestore },
     configErrors,
   };
@@ -71,22 +71,24 @@ export async function observeRestart(
 /** What may have changed between the plan and the restart itself. */
 export async function observeAgain(
   subject: Subject,
-): Promise<Assessment & { readonly survey: Survey | null }> {
+): Promise<Assessment & { readonly survey: DiskSurvey | null }> {
   const assessment = await assessNode(subject);
-  const survey = needsSurvey(assessment.standing) ? await surveyCalmly(subject, assessment) : null;
+  const survey = needsSurvey(assessment.participation)
+    ? await surveyCalmly(subject, assessment)
+    : null;
   return { ...assessment, survey };
 }
 
-function isDown(standing: Standing): boolean {
-  return standing.kind === 'absent' && standing.presence === 'down';
+function isDown(participation: Participation): boolean {
+  return participation.kind === 'absent' && participation.presence === 'down';
 }
 
 /** Without a majority, a node that does not answer yet may have been started meanwhile, so nothing is taken over. */
-function isUnchanged(earlier: Observation, { standing, look }: Assessment): boolean {
+function isUnchanged(earlier: Observation, { participation, look }: Assessment): boolean {
   const listAnswering = ({ views }: ViewRound) => views.map(({ node }) => node).sort();
   return (
     (earlier.survey === null || earlier.survey.led.includes(catalog)) &&
-    earlier.standing.kind === standing.kind &&
+    earlier.participation.kind === participation.kind &&
     listAnswering(earlier.look).join() === listAnswering(look).join()
   );
 }
@@ -96,14 +98,14 @@ async function readDisks(
   assessment: Assessment,
 ): Promise<Pick<RestartState, 'disk' | 'survey'>> {
   const { node, connection } = subject;
-  if (!needsSurvey(assessment.standing))
+  if (!needsSurvey(assessment.participation))
     return { disk: await readDisk(connection, node, ownDiskMs), survey: null };
   const survey = await surveyCalmly(subject, assessment);
   return { disk: survey.nodes.find((one) => one.node === node)?.disk ?? null, survey };
 }
 
 /** Waits for a running node that has yet to pass its writes on to the other running nodes. */
-async function surveyCalmly(subject: Subject, { look }: Assessment): Promise<Survey> {
+async function surveyCalmly(subject: Subject, { look }: Assessment): Promise<DiskSurvey> {
   let survey = await surveyDisks(subject, look);
   const isCalm = (): boolean => {
     const { nodes } = survey;
@@ -125,10 +127,10 @@ async function surveyCalmly(subject: Subject, { look }: Assessment): Promise<Sur
 
 async function findAutomaticRestart(
   subject: Subject,
-  { standing, look }: Assessment,
+  { participation, look }: Assessment,
 ): Promise<string | null> {
   const { node } = subject;
-  if (!(permitStop(node, standing) instanceof Refusal)) return null;
+  if (!(permitStop(node, participation) instanceof Refusal)) return null;
   const own = look.views.find((view) => view.node === node);
   const startedAt = own && findAlive(own, node)?.started_at;
   return startedAt && (await hasRestartedByItself(subject, startedAt)) ? startedAt : null;

@@ -24,7 +24,7 @@ export type SurveyedNode = NodeDisk & {
   readonly state: 'running' | 'stopped' | 'held';
 };
 
-export type Survey = {
+export type DiskSurvey = {
   /** All nodes, the one that is to start included. */
   readonly nodes: readonly SurveyedNode[];
   /** The groups that have a primary now. */
@@ -43,7 +43,7 @@ export function describeLoss({ holder, group, majority }: Loss): string {
 }
 
 /** Leaves out the nodes of other histories, with which the node exchanges nothing. */
-function selectPeers(own: SurveyedNode, { nodes }: Survey): readonly SurveyedNode[] {
+function selectPeers(own: SurveyedNode, { nodes }: DiskSurvey): readonly SurveyedNode[] {
   const history = findHistory(own);
   return nodes.filter((other) => {
     const theirs = findHistory(other);
@@ -58,7 +58,7 @@ function selectPeers(own: SurveyedNode, { nodes }: Survey): readonly SurveyedNod
  */
 export function listStartLosses(
   own: SurveyedNode,
-  survey: Survey,
+  survey: DiskSurvey,
   upTo: 'commit' | 'last',
 ): readonly Loss[] {
   const peers = selectPeers(own, survey);
@@ -76,7 +76,7 @@ export function listStartLosses(
 }
 
 /** The node's committed writes without which the others have gone on already. It may have the last copy of them. */
-export function listOverruled(own: SurveyedNode, survey: Survey): readonly Loss[] {
+export function listOverruled(own: SurveyedNode, survey: DiskSurvey): readonly Loss[] {
   const running = selectPeers(own, survey).filter(({ state }) => state === 'running');
   return listCopies(own).flatMap((copy) => {
     if (!survey.led.includes(copy.group)) return [];
@@ -92,7 +92,7 @@ function isSurpassed(copy: Copy, others: readonly NodeDisk[]): boolean {
 }
 
 /** The stopped nodes to start before this one, in order, because they have the newest entries of a group. */
-export function listNewer(own: SurveyedNode, survey: Survey): readonly string[] {
+export function listNewer(own: SurveyedNode, survey: DiskSurvey): readonly string[] {
   const peers = selectPeers(own, survey);
   const chosen: string[] = [];
   for (;;) {
@@ -123,7 +123,7 @@ function isNewest(copy: Copy, up: readonly NodeDisk[], stopped: readonly NodeDis
   );
 }
 
-export function assumeStarted(survey: Survey, started: readonly string[]): Survey {
+export function assumeStarted(survey: DiskSurvey, started: readonly string[]): DiskSurvey {
   const nodes = survey.nodes.map(
     (one): SurveyedNode => (started.includes(one.node) ? { ...one, state: 'running' } : one),
   );
@@ -131,7 +131,7 @@ export function assumeStarted(survey: Survey, started: readonly string[]): Surve
 }
 
 /** The nodes that a restore has left out, if the start of this restored node gives the restored ones a majority. */
-export function listUnrestored(own: SurveyedNode, { nodes }: Survey): readonly string[] {
+export function listUnrestored(own: SurveyedNode, { nodes }: DiskSurvey): readonly string[] {
   const history = findHistory(own);
   const voters = findCopy(own, catalog)?.voters;
   if (history === undefined || voters === undefined) return [];

@@ -7,7 +7,7 @@ export type Presence =
   'running' | 'unreachable' | 'down' | 'frozen' | 'using an expired certificate';
 
 /** The place of a node in its cluster. */
-export type Standing =
+export type Participation =
   | { readonly kind: 'alone' | 'uninitialized' }
   /** It is certain that the node serves nobody. */
   | { readonly kind: 'absent'; readonly presence: Presence }
@@ -37,30 +37,30 @@ export function mayServe(presence: Presence): boolean {
 }
 
 /** Returns why the cluster can spare the node, or else the refusal. */
-export function permitStop(node: string, standing: Standing): string | Refusal {
-  switch (standing.kind) {
+export function permitStop(node: string, participation: Participation): string | Refusal {
+  switch (participation.kind) {
     case 'alone':
       return 'it is the only node of its cluster';
     case 'uninitialized':
       return 'it is not initialized';
     case 'absent':
-      return `it is ${standing.presence}`;
+      return `it is ${participation.presence}`;
     case 'outside':
       return 'it is not part of a majority';
     case 'expired':
       return 'the certificates have expired';
     case 'serving':
-      return permitServing(node, standing);
+      return permitServing(node, participation);
     case 'unseen':
-      return permitUnseen(node, standing);
+      return permitUnseen(node, participation);
     case 'unknown':
-      return refuseUnknown(node, standing.reasons);
+      return refuseUnknown(node, participation.reasons);
   }
 }
 
 function permitServing(
   node: string,
-  { groups, unreliable }: Extract<Standing, { kind: 'serving' }>,
+  { groups, unreliable }: Extract<Participation, { kind: 'serving' }>,
 ): string | Refusal {
   const [first, ...more] = listLosses(node, groups, unreliable);
   if (first === undefined) return 'the others keep every majority';
@@ -72,7 +72,7 @@ function permitServing(
 
 function permitUnseen(
   node: string,
-  { voters, unheard, isMajorityClaimed, reasons }: Extract<Standing, { kind: 'unseen' }>,
+  { voters, unheard, isMajorityClaimed, reasons }: Extract<Participation, { kind: 'unseen' }>,
 ): string | Refusal {
   // A shorter list may be only the seeds of a larger cluster.
   const isListed = voters.length >= 3 && voters.includes(node);

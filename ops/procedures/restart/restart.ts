@@ -5,9 +5,9 @@ import { Failure } from '../../cli/failure.ts';
 import type { ConnectOptions } from '../../client/connection.ts';
 import { type DuringOption, readMarks, refuseMarked } from '../../client/maintenance/store.ts';
 import { connect } from '../../connect/connect.ts';
-import { note, openDesk } from '../desk.ts';
 import { runProcedure } from '../frame.ts';
 import type { Rules } from '../rules.ts';
+import { note, openTerminal } from '../terminal.ts';
 import { RestartAccess } from './access.ts';
 import type { Observation } from './observe.ts';
 import {
@@ -43,7 +43,7 @@ export async function restartNode(name: string, options: Options): Promise<void>
     return verdict;
   };
   try {
-    await runProcedure({ rules: { ...rules, verify }, access }, openDesk(connection), options);
+    await runProcedure({ rules: { ...rules, verify }, access }, openTerminal(connection), options);
   } finally {
     for (const line of later ?? access.notes) note(line);
   }

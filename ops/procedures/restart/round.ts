@@ -25,7 +25,7 @@ export function requireTurns(turns: readonly Turn[], restarted: readonly string[
     const isAlone = groups.every(({ holders }) => holders.every((id) => id === node));
     planRestart(request, {
       ...host,
-      standing: isAlone
+      participation: isAlone
         ? { kind: 'alone' }
         : { kind: 'serving', groups: whole, unreliable: new Map(), isDrained: false },
       halfRestore: null,

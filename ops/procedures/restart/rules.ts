@@ -2,10 +2,10 @@
 import { Refusal } from '../../cli/failure.ts';
 import type { Disk } from '../../client/disks.ts';
 import { refuseUnknownNode } from '../cluster.ts';
-import type { Advice, Plan, Result, Rules, Verdict } from '../rules.ts';
+import type { Advice, ProcedurePlan, Result, Rules, Verification } from '../rules.ts';
 import { catalog, findCopy, listCopies, type NodeDisk } from './logs.ts';
-import type { Survey } from './order.ts';
-import { permitStop, type Standing } from './permission.ts';
+import type { DiskSurvey } from './order.ts';
+import { type Participation, permitStop } from './permission.ts';
 import { listFirst, planStart, type StartRequest } from './start.ts';
 
 export type RestartRequest = StartRequest & {
@@ -17,7 +17,7 @@ export type RestartRequest = StartRequest & {
 export type RestartState = {
   /** As `systemctl is-enabled` prints it. Null for a pod. */
   readonly enabled: string | null;
-  readonly standing: Standing;
+  readonly participation: Participation;
   /** The refusal's text and hint, if the node is stopped in the middle of a restore. */
   readonly halfRestore: { readonly what: string; readonly hint: string } | null;
   /** Why a node that answers would not start with its configuration. */
@@ -25,7 +25,7 @@ export type RestartState = {
   /** The disk of a node that runs. Null if it is down. */
   readonly disk: Disk | null;
   /** The disks of all nodes. Null unless `needsSurvey` holds. */
-  readonly survey: Survey | null;
+  readonly survey: DiskSurvey | null;
   /** When systemd has restarted the node by itself, if that was just now and after the last edit of its settings. */
   readonly restartedAt: string | null;
   /** An earlier restart has left the node drained. */
@@ -64,7 +64,7 @@ export type RestartReport = {
 };
 
 /** The start of a node that is not part of a majority may form one, or meet one that has gone on without it. */
-export function needsSurvey({ kind }: Standing): boolean {
+export function needsSurvey({ kind }: Participation): boolean {
   return kind === 'absent' || kind === 'outside' || kind === 'unseen' || kind === 'expired';
 }
 
@@ -89,21 +89,27 @@ export function restartRules(
   };
 }
 
-export function planRestart(request: RestartRequest, state: RestartState): Plan<RestartTask> {
+export function planRestart(
+  request: RestartRequest,
+  state: RestartState,
+): ProcedurePlan<RestartTask> {
   const { node, reboot, wait } = request;
-  const { standing, survey, hasOwnDrain } = state;
+  const { participation, survey, hasOwnDrain } = state;
   const title = `${reboot ? 'reboot' : 'restart'} ${node}`;
   const undrain: RestartTask = { kind: 'undrain', node, what: `End the drain of ${node}` };
   requireStartable(request, state);
   const { reason, isDone } = requireSpare(request, state);
-  const describe = (tasks: readonly RestartTask[], notes: readonly string[]): Plan<RestartTask> => {
+  const describe = (
+    tasks: readonly RestartTask[],
+    notes: readonly string[],
+  ): ProcedurePlan<RestartTask> => {
     const json: RestartReport = { node, restarted: false, reboot, reason, notes };
     return { title, tasks, notes, summary: { text: `${node} can be restarted: ${reason}`, json } };
   };
   if (isDone) return describe(hasOwnDrain ? [undrain] : [], []);
   requireComeback(node, state);
   const { first, notes } = survey ? planStart(request, survey) : { first: [], notes: [] };
-  const drains = wait && standing.kind === 'serving';
+  const drains = wait && participation.kind === 'serving';
   const what = reboot ? `Reboot the host of ${node}` : `Restart ${node}`;
   const tasks: RestartTask[] = [
     ...first.map((other) => ({ kind: 'start' as const, node: other, what: `Start ${other}` })),
@@ -116,9 +122,9 @@ export function planRestart(request: RestartRequest, state: RestartState): Plan<
 /** Throws a Refusal if the node may no longer be restarted. No further node is started at this point. */
 export function confirmRestart(
   request: RestartRequest,
-  { standing, survey }: Pick<RestartState, 'standing' | 'survey'>,
+  { participation, survey }: Pick<RestartState, 'participation' | 'survey'>,
 ): void {
-  const verdict = permitStop(request.node, standing);
+  const verdict = permitStop(request.node, participation);
   if (verdict instanceof Refusal) throw verdict;
   if (survey) planStart({ ...request, startsNewer: false }, survey);
 }
@@ -140,7 +146,7 @@ function requireStartable(
  * Whether the cluster serves, and does not count the node, which is a spare host or was removed. A node that is still
  * trying to join is no stranger, and neither is one whose copy a space without a primary may need.
  */
-function isStranger(node: string, enabled: string | null, { nodes, led }: Survey): boolean {
+function isStranger(node: string, enabled: string | null, { nodes, led }: DiskSurvey): boolean {
   const listVoters = (one: NodeDisk) => findCopy(one, catalog)?.voters ?? [];
   const voters = nodes.filter(({ state }) => state === 'running').flatMap(listVoters);
   if (!led.includes(catalog) || voters.length === 0 || voters.includes(node)) return false;
@@ -157,9 +163,9 @@ function isStranger(node: string, enabled: string | null, { nodes, led }: Survey
  */
 function requireSpare(
   { node, reboot, dryRun }: RestartRequest,
-  { standing, restartedAt }: RestartState,
+  { participation, restartedAt }: RestartState,
 ): { readonly reason: string; readonly isDone: boolean } {
-  const verdict = permitStop(node, standing);
+  const verdict = permitStop(node, participation);
   if (!(verdict instanceof Refusal)) return { reason: verdict, isDone: false };
   if (reboot || dryRun) throw verdict;
   if (restartedAt !== null) return { reason: 'systemd has restarted it already', isDone: true };
@@ -185,12 +191,12 @@ function requireComeback(node: string, { disk, configErrors }: RestartState): vo
     });
 }
 
-function listRemarks(node: string, { standing, disk, hasOwnDrain }: RestartState): string[] {
-  if (standing.kind !== 'serving' && standing.kind !== 'alone') return [];
+function listRemarks(node: string, { participation, disk, hasOwnDrain }: RestartState): string[] {
+  if (participation.kind !== 'serving' && participation.kind !== 'alone') return [];
   const remarks: string[] = [];
   if (disk?.kind === 'unknown')
     remarks.push(`not measured: whether ${node} can start again from its disk (${disk.reason})`);
-  if (standing.kind === 'serving' && standing.isDrained && !hasOwnDrain)
+  if (participation.kind === 'serving' && participation.isDrained && !hasOwnDrain)
     remarks.push(`${node} was drained before, and stays drained`);
   return remarks;
 }
@@ -199,8 +205,8 @@ function verifyRestart(
   request: RestartRequest,
   outcome: RestartOutcome,
   before: RestartState,
-  plan: Plan<RestartTask>,
-): Verdict {
+  plan: ProcedurePlan<RestartTask>,
+): Verification {
   const { node, reboot, wait } = request;
   const { absence } = outcome;
   if (wait && absence !== null) return { answer: 'no', seen: [`${node} is not up: ${absence}`] };

@@ -4,13 +4,13 @@ import { Refusal } from '../../cli/failure.ts';
 import { catalog } from './logs.ts';
 import {
   assumeStarted,
+  type DiskSurvey,
   describeLoss,
   type Loss,
   listNewer,
   listOverruled,
   listStartLosses,
   listUnrestored,
-  type Survey,
   type SurveyedNode,
 } from './order.ts';
 
@@ -30,13 +30,16 @@ export type Start = {
 
 const detailsMax = 5;
 
-export function listFirst({ node, startsNewer }: StartRequest, survey: Survey): readonly string[] {
+export function listFirst(
+  { node, startsNewer }: StartRequest,
+  survey: DiskSurvey,
+): readonly string[] {
   const own = survey.nodes.find((one) => one.node === node);
   return own && startsNewer ? listNewer(own, survey) : [];
 }
 
 /** Throws a Refusal. */
-export function planStart(request: StartRequest, survey: Survey): Start {
+export function planStart(request: StartRequest, survey: DiskSurvey): Start {
   const own = survey.nodes.find(({ node }) => node === request.node);
   if (own === undefined) return { first: [], notes: [] };
   const first = listFirst(request, survey);
@@ -86,7 +89,7 @@ function refuseRestored(
 function refuseLosses(
   node: string,
   losses: readonly Loss[],
-  { nodes }: Survey,
+  { nodes }: DiskSurvey,
 ): Refusal | undefined {
   const [first] = losses;
   if (first === undefined) return undefined;

@@ -8,13 +8,13 @@ import { isBlocking, readMarks } from '../../client/maintenance/store.ts';
 import { get } from '../../client/node-api.ts';
 import type { Subject } from './assess.ts';
 import { catalog, findCopy } from './logs.ts';
-import type { Survey, SurveyedNode } from './order.ts';
+import type { DiskSurvey, SurveyedNode } from './order.ts';
 import { nameRestart } from './rules.ts';
 
 /** While the cluster serves, a large disk must not hold up the repair of one node. */
 const servingMs = 10_000;
 
-export async function surveyDisks(subject: Subject, look: ViewRound): Promise<Survey> {
+export async function surveyDisks(subject: Subject, look: ViewRound): Promise<DiskSurvey> {
   const [witness] = selectMajority(look, subject.node);
   const { led, isAllLed } = witness ? await readLed(witness) : { led: [], isAllLed: false };
   const read = (names: readonly string[]) =>

@@ -2,7 +2,7 @@
 import { readService } from '../../checks/restart/service.ts';
 import { lookAtCluster, readGroups } from '../../checks/restart/views.ts';
 import type { Connection } from '../../client/connection.ts';
-import { note, type WorkOptions } from '../desk.ts';
+import { note, type WorkOptions } from '../terminal.ts';
 import { findWitness } from './assess.ts';
 import { readConfigErrors } from './observe.ts';
 import { restartSilently } from './restart.ts';

@@ -1,7 +1,7 @@
 // The rules of `upgrade finalize`. Pure.
 import { Failure, Refusal } from '../../cli/failure.ts';
 import { listIds } from '../cluster.ts';
-import { judge, type Plan, planNothing, type Rules } from '../rules.ts';
+import { judge, type ProcedurePlan, planNothing, type Rules } from '../rules.ts';
 import { findNewest, type Versions } from './state.ts';
 import { describeWayBack, planFinalizing, planSnapshot, type UpgradeTask } from './tasks.ts';
 
@@ -26,7 +26,10 @@ export function finalizeRules(destination: string | undefined): Rules<Versions, 
   };
 }
 
-function planFinalize(state: Versions, destination: string | undefined): Plan<UpgradeTask> {
+function planFinalize(
+  state: Versions,
+  destination: string | undefined,
+): ProcedurePlan<UpgradeTask> {
   const target = findNewest(state);
   const obstacles = state.nodes.flatMap(({ id, state, version }) => {
     if (state !== 'alive') return `\`${id}\` is ${state}, expected alive.`;

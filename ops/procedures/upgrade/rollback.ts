@@ -2,7 +2,7 @@
 import { Refusal } from '../../cli/failure.ts';
 import { listIds, refuseDrained, requireStartable } from '../cluster.ts';
 import { requireTurns } from '../restart/round.ts';
-import { judge, type Past, type Plan, planNothing, type Rules } from '../rules.ts';
+import { judge, type Past, type ProcedurePlan, planNothing, type Rules } from '../rules.ts';
 import {
   listDeviations,
   requireIntact,
@@ -40,7 +40,11 @@ export function rollbackRules(to: string | undefined): Rules<UpgradeState, Upgra
   };
 }
 
-function planRollback(state: UpgradeState, past: Past, to: string | undefined): Plan<UpgradeTask> {
+function planRollback(
+  state: UpgradeState,
+  past: Past,
+  to: string | undefined,
+): ProcedurePlan<UpgradeTask> {
   const { version, nodes } = state;
   if (to !== undefined && to !== version)
     throw new Refusal(

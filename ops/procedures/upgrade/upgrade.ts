@@ -4,7 +4,14 @@ import { joinNames } from '../../../host/index.ts';
 import { Refusal } from '../../cli/failure.ts';
 import { listIds, refuseDrained, refuseUnknownNode, requireStartable } from '../cluster.ts';
 import { requireTurns } from '../restart/round.ts';
-import { judge, type Past, type Plan, planNothing, type Result, type Rules } from '../rules.ts';
+import {
+  judge,
+  type Past,
+  type ProcedurePlan,
+  planNothing,
+  type Result,
+  type Rules,
+} from '../rules.ts';
 import { hasEnded, planReturn, sortForUpgrade } from './order.ts';
 import {
   compareVersions,
@@ -81,7 +88,11 @@ export function upgradeRules(request: UpgradeRequest): Rules<UpgradeState, Upgra
   };
 }
 
-function planUpgrade(state: UpgradeState, past: Past, request: UpgradeRequest): Plan<UpgradeTask> {
+function planUpgrade(
+  state: UpgradeState,
+  past: Past,
+  request: UpgradeRequest,
+): ProcedurePlan<UpgradeTask> {
   const target = findTarget(state, request);
   const title = `upgrade from ${state.version} to ${target}`;
   if (request.to === 'newest') requireBegun(state, target);

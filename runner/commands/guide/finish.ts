@@ -11,7 +11,7 @@ import type { GuideRequest } from '../../session/guide-request.ts';
 import { splitUndoRuns } from '../../session/journal/changes.ts';
 import type { JournalWriter } from '../../session/journal/file.ts';
 import type { EarlyEnd } from '../../session/journal/recorder.ts';
-import { type Standing, standingsOf } from '../../session/journal/step-history.ts';
+import { readStepStatuses, type StepStatus } from '../../session/journal/step-history.ts';
 import type { LiveRun } from '../../session/live-run.ts';
 import { wrapText } from '../../session/wrap-text.ts';
 import { exitCodes } from '../../system/exit-code.ts';
@@ -93,13 +93,13 @@ function resultsOf(
   isUndo = false,
 ): readonly Result[] {
   const { forward, undoing } = splitUndoRuns(journal);
-  const standings = standingsOf(isUndo ? undoing : forward);
-  const known = [...standings.values()].map(({ place }) => place);
+  const statuses = readStepStatuses(isUndo ? undoing : forward);
+  const known = [...statuses.values()].map(({ place }) => place);
   const isRepeated = ({ step, page, each }: StepPlace): boolean =>
     each === undefined && known.some((one) => one.step === step && one.page === page && one.each);
   const all = [...places.filter((place) => !isRepeated(place)), ...known];
   return [...new Map(all.map((place) => [nameOf(place), place.step]))].map(([name, id]) => {
-    const { outcome = 'skip', reason, excuse }: Partial<Standing> = standings.get(name) ?? {};
+    const { outcome = 'skip', reason, excuse }: Partial<StepStatus> = statuses.get(name) ?? {};
     if (outcome !== 'unknown') return { id, name, outcome, reason };
     if (excuse !== undefined) return { id, name, outcome: 'skip' };
     return { id, name, outcome: 'error', reason: 'It was started, but its result is unknown' };

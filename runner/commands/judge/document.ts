@@ -37,12 +37,12 @@ export interface Contradiction {
 }
 
 export function describeJudgment(tests: readonly JudgedTest[]): JudgeDocument {
-  const standing = tests.filter(holds);
-  const upheld = standing.filter(({ runs }) => runs.some(({ isEdited }) => isEdited)).length;
+  const holding = tests.filter(holds);
+  const upheld = holding.filter(({ runs }) => runs.some(({ isEdited }) => isEdited)).length;
   const open = tests.filter((test) => !holds(test));
   return {
     schema: 1,
-    unchanged: standing.length - upheld,
+    unchanged: holding.length - upheld,
     upheld,
     outdated: open.filter(({ runs }) => runs.length > 0).length,
     contradictions: listContradictions(open),

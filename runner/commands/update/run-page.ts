@@ -32,22 +32,22 @@ export async function runPage(
   const reports: RunbookReport[] = [];
   for (const plan of plans) {
     /** The steps that did not hold, with their files. */
-    const doubted = new Map<Step, string>();
+    const failedChecks = new Map<Step, string>();
     const { report, heldBack } = await runPlan(withoutDefaultRisks(plan), {
       ...{ env, signal, ...(gate && { gate }) },
       emit: (event) => {
         if (event.kind === 'step-finished') context.onStep(event.report);
       },
       settle: (tried) => {
-        if (tried.verdict.outcome !== 'pass') doubted.set(tried.step, tried.phase.file);
+        if (tried.verdict.outcome !== 'pass') failedChecks.set(tried.step, tried.phase.file);
         return settle(tried);
       },
     });
     reports.push(report);
     const refusal = signal.aborted ? 'Interrupted' : refusalOf(report);
     if (refusal !== undefined) return { reports, refusal };
-    const doubt = doubtOf(report, plan, doubted, heldBack);
-    if (doubt !== undefined) return { reports, refusal: doubt, isHeldBack: true };
+    const stop = explainStop(report, plan, failedChecks, heldBack);
+    if (stop !== undefined) return { reports, refusal: stop, isHeldBack: true };
   }
   return { reports };
 }
@@ -81,16 +81,16 @@ function refusalOf(report: RunbookReport): string | undefined {
 const onFixture = '; on a fixture, the run would go on';
 
 /** The sample of a check stays too: it may be the guard of a change, and would let the next run through. */
-function doubtOf(
+function explainStop(
   report: RunbookReport,
   plan: Plan,
-  doubted: ReadonlyMap<Step, string>,
+  failedChecks: ReadonlyMap<Step, string>,
   heldBack: HeldBack | undefined,
 ): string | undefined {
-  const check = heldBack?.check ?? [...doubted.keys()][0];
+  const check = heldBack?.check ?? [...failedChecks.keys()][0];
   const isGuard = heldBack !== undefined || (waitsForPerson(report) && plan.fixture === undefined);
   if (check !== undefined && isGuard) {
-    const file = doubted.get(check) ?? plan.runbook.file;
+    const file = failedChecks.get(check) ?? plan.runbook.file;
     const below = heldBack
       ? `so the change \`${heldBack.change.id}\` below it was not run`
       : 'and a person takes over below it';

@@ -10,8 +10,8 @@ import { safeLine } from '../../report/safe-lines.ts';
 import { exitCodes } from '../../system/exit-code.ts';
 import { type Io, isLive, wantsColor } from '../../system/io.ts';
 import { type ChangeSource, pollFolders, watchFolders } from './folder-watch.ts';
+import { PageStatuses } from './page-statuses.ts';
 import { planRound, type RoundOptions } from './round.ts';
-import { Standings } from './standing.ts';
 import { type ChangeKind, changesBetween, type Versions, versionsOf } from './versions.ts';
 import {
   configFiles,
@@ -62,7 +62,7 @@ interface WatchRequest {
 
 class Watch {
   readonly #request: WatchRequest;
-  readonly #standings = new Standings();
+  readonly #statuses = new PageStatuses();
   #dependents: Dependents;
   #versions: Versions;
   #isLineShown = false;
@@ -135,13 +135,13 @@ class Watch {
     const files = [...pages, ...scenarios].map(({ absolute }) => absolute);
     this.#keepVersionsOf([...files, ...this.#dependents.keys()]);
     const wanted = changes === undefined ? 'all' : concerned(changes, [before, this.#dependents]);
-    const round = planRound(opened, wanted, this.#standings.broken, options);
-    this.#standings.are(round.runbooks, opened.sources);
-    this.#standings.begin(round);
+    const round = planRound(opened, wanted, this.#statuses.broken, options);
+    this.#statuses.are(round.runbooks, opened.sources);
+    this.#statuses.begin(round);
     const isIdle = round.broken.length + round.good.length === 0 && changes !== undefined;
     if (!isIdle && changes !== undefined) await io.stdout.write('\n');
     const report = isIdle ? undefined : await round.run(paths, io);
-    if (report !== undefined) this.#standings.ran(report);
+    if (report !== undefined) this.#statuses.ran(report);
   }
 
   async #reportChanges(changes: ReadonlyMap<string, ChangeKind>): Promise<void> {
@@ -159,7 +159,7 @@ class Watch {
 
   async #showLine(): Promise<void> {
     const { io } = this.#request;
-    const line = this.#standings.line();
+    const line = this.#statuses.line();
     const { dim } = pc.createColors(wantsColor(io.stdout, io.env));
     if (!isLive(io.stdout, io.env)) return await io.stdout.write(`\n${line}\n`);
     this.#isLineShown = true;

@@ -69,7 +69,9 @@ export function findDeadLinks(
     const dead = [...links.check(located)].filter(
       (found) => isDeadLink(found) && !isSilenced(found, lines),
     );
-    return toDiagnostics(dead, file, severities).map((each) => (isOwn ? each : doubt(each)));
+    return toDiagnostics(dead, file, severities).map((each) =>
+      isOwn ? each : asForeignLink(each),
+    );
   };
   return files.map((file) => {
     const { path, text } = file;
@@ -98,7 +100,7 @@ function isDeadLink({ code }: Violation): boolean {
 }
 
 /** No link leads to the site yet, so this one may be meant for another site, such as a wiki. */
-function doubt(found: Diagnostic): Diagnostic {
+function asForeignLink(found: Diagnostic): Diagnostic {
   const hint = 'no alert links to this site yet; name the alert under `alerts` on its page';
   return { ...found, severity: 'warning', hint };
 }

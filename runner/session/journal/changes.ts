@@ -1,6 +1,7 @@
 // Says which changes of a journal are in effect, and which have been undone. It needs no page for that.
+
+import type { Entry } from '../../incident/entries.ts';
 import type { Journal } from '../../incident/journal.ts';
-import type { Entry } from '../../incident/record.ts';
 import { nameOf } from '../../present/step-place.ts';
 import { listStepEntries, type StepEntry } from './step-entries.ts';
 

@@ -13,6 +13,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { HostTrouble, UserError } from '../../errors.ts';
+import type { Entry, Start } from '../../incident/entries.ts';
 import {
   DamagedJournal,
   isCutOff,
@@ -20,7 +21,6 @@ import {
   parseJournal,
   splitJournal,
 } from '../../incident/journal.ts';
-import type { Entry, Start } from '../../incident/record.ts';
 import { readInput } from '../../system/read-input.ts';
 import { createOutputFolder, stateFolder } from '../../system/state-folder.ts';
 import { giveToCaller } from '../../system/sudo-owner.ts';

@@ -14,7 +14,7 @@ import { type Progress, readProgress } from './progress.ts';
 import { dropReusedNames } from './renamed-parameters.ts';
 import { readSavedShell, type SavedShell } from './replay.ts';
 import { listStepEntries } from './step-entries.ts';
-import { standingsOf } from './step-history.ts';
+import { readStepStatuses } from './step-history.ts';
 
 export interface Found extends StoredJournal {
   readonly progress: Progress;
@@ -190,7 +190,7 @@ function rollbackSince(stored: Journal, { file }: Runbook, cwd: string): string 
 }
 
 function hasRun(journal: Journal): boolean {
-  return [...standingsOf(journal).values()].some(({ begunAt }) => begunAt.length > 0);
+  return [...readStepStatuses(journal).values()].some(({ begunAt }) => begunAt.length > 0);
 }
 
 function newestOpen({ file }: Runbook, wanted: Wanted, cwd: string): StoredJournal {

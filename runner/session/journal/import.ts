@@ -1,12 +1,12 @@
 // Takes over an incident from a browser, which a link or a file has brought, by writing its entries into a journal.
 import { UserError } from '../../errors.ts';
+import { beginWalk, readUndoValues } from '../../incident/cursor.ts';
+import type { Entry, Incident, SharedIncident, Start } from '../../incident/entries.ts';
 import { relocateIncident } from '../../incident/journal.ts';
 import type { PageLibrary } from '../../incident/library.ts';
-import type { Entry, Incident, SharedIncident, Start } from '../../incident/record.ts';
 import { Replay } from '../../incident/replay.ts';
 import { omitSecrets } from '../../incident/share.ts';
-import { beginWalk, readUndoValues } from '../../incident/standing.ts';
-import type { Visit } from '../../incident/visit.ts';
+import type { LoggedVisit } from '../../incident/visit.ts';
 import { isChange } from '../../model/step-class.ts';
 import { JournalWriter, journalsOf, newJournalPath, type StoredJournal } from './file.ts';
 
@@ -92,7 +92,7 @@ function listAdded(own: StoredJournal, entries: readonly Entry[]): readonly Entr
 /** Adds to a reader's entries what the runner would have written, and keeps only values that the pages declare. */
 class Translation {
   readonly #replay: Replay<PageLibrary>;
-  readonly #changes: { at: number; visit: Visit }[] = [];
+  readonly #changes: { at: number; visit: LoggedVisit }[] = [];
 
   constructor(replay: Replay<PageLibrary>) {
     this.#replay = replay;
@@ -109,7 +109,7 @@ class Translation {
     });
   }
 
-  #translate(visit: Visit): Entry {
+  #translate(visit: LoggedVisit): Entry {
     const { entry, file, step, before, variables } = visit;
     const { elements = {}, isRouted } = before.position ?? {};
     const facts = {
@@ -136,7 +136,7 @@ class Translation {
     };
   }
 
-  #describeChange(visit: Visit): Pick<Visit['entry'], 'change' | 'undoes'> {
+  #describeChange(visit: LoggedVisit): Pick<LoggedVisit['entry'], 'change' | 'undoes'> {
     const { entry, file, step, before, variables } = visit;
     const undone = this.#replay.library.findUndone(file, step.id);
     if (undone !== undefined)
@@ -153,7 +153,7 @@ class Translation {
   }
 
   /** A copy and its result are one change. A reader can go back, so the walk's own count may repeat itself. */
-  #number(visit: Visit): number {
+  #number(visit: LoggedVisit): number {
     const last = this.#findChange(visit, visit.step.id);
     const entry = last?.visit.entry;
     const isOpen = entry?.kind === 'copy' || (entry !== undefined && entry.outcome !== 'pass');
@@ -161,8 +161,9 @@ class Translation {
     return Math.max(visit.before.state.clock, ...this.#changes.map(({ at }) => at + 1));
   }
 
-  #findChange({ file, before }: Visit, step: string) {
-    const describeTurn = (standing: Visit['before']) => JSON.stringify(standing.position?.elements);
+  #findChange({ file, before }: LoggedVisit, step: string) {
+    const describeTurn = (cursor: LoggedVisit['before']) =>
+      JSON.stringify(cursor.position?.elements);
     return this.#changes.findLast(
       ({ visit }) =>
         visit.file === file &&

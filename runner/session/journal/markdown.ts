@@ -1,6 +1,7 @@
 // Formats a journal as Markdown for the post-mortem: who did what and when, and the results.
+
+import type { Entry, EntryOf, Witness } from '../../incident/entries.ts';
 import type { Journal } from '../../incident/journal.ts';
-import type { Entry, EntryOf, Witness } from '../../incident/record.ts';
 import { escapeControls } from '../../model/escape-controls.ts';
 import { nameOf } from '../../present/step-place.ts';
 import { listChangesInEffect, nameChange } from './changes.ts';

@@ -2,7 +2,7 @@
 import type { Journal } from '../../incident/journal.ts';
 import { count } from '../../report/format-time.ts';
 import { listChangesInEffect, listUndoneSteps, splitUndoRuns } from './changes.ts';
-import { standingsOf } from './step-history.ts';
+import { readStepStatuses } from './step-history.ts';
 
 export function describeOutcome(journal: Journal): string {
   const { forward, undoing } = splitUndoRuns(journal);
@@ -42,7 +42,7 @@ function describeEnd(journal: Journal): string | undefined {
 
 /** A run has only completed its page if it has left no step behind that did not pass. */
 function describeCompletion(journal: Journal): string {
-  const open = [...standingsOf(journal).values()].filter(({ outcome }) => outcome !== 'pass');
+  const open = [...readStepStatuses(journal).values()].filter(({ outcome }) => outcome !== 'pass');
   const skipped = open.filter(({ outcome }) => outcome === 'skip').length;
   const parts = [
     ...(open.length > skipped ? [`${count(open.length - skipped, 'step')} did not pass`] : []),

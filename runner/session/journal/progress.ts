@@ -1,7 +1,8 @@
 // Says how far the run of a journal has come, and who has written to it last.
+
+import type { Witness } from '../../incident/entries.ts';
 import type { Journal } from '../../incident/journal.ts';
-import type { Witness } from '../../incident/record.ts';
-import { standingsOf } from './step-history.ts';
+import { readStepStatuses } from './step-history.ts';
 
 export interface Progress {
   /** The last process that wrote to the journal. */
@@ -17,9 +18,9 @@ export interface Progress {
 export function readProgress(journal: Journal): Progress {
   const { start, entries } = journal;
   const witnesses = entries.flatMap((entry) => (entry.kind === 'resume' && entry.witness) || []);
-  const standings = [...standingsOf(journal)];
-  const done = standings.filter(([, { outcome, isLeft }]) => outcome === 'pass' || isLeft);
-  const open = standings.findLast(([, { outcome, isLeft }]) => outcome === 'unknown' && !isLeft);
+  const statuses = [...readStepStatuses(journal)];
+  const done = statuses.filter(([, { outcome, isLeft }]) => outcome === 'pass' || isLeft);
+  const open = statuses.findLast(([, { outcome, isLeft }]) => outcome === 'unknown' && !isLeft);
   return {
     witness: witnesses.at(-1) ?? start.witness,
     done: new Set(done.map(([name]) => name)),

@@ -1,5 +1,5 @@
 // Writes the steps of a live run to its journal, whoever gives the orders.
-import type { EntryOf } from '../../incident/record.ts';
+import type { EntryOf } from '../../incident/entries.ts';
 import { describeWhen } from '../../model/decision.ts';
 import type { StepReport } from '../../model/report.ts';
 import { stepKey } from '../../model/route.ts';

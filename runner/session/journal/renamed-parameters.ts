@@ -1,6 +1,7 @@
 // Reads a journal that was begun before a parameter of its page was renamed.
+
+import type { Entry } from '../../incident/entries.ts';
 import type { Journal } from '../../incident/journal.ts';
-import type { Entry } from '../../incident/record.ts';
 import type { Runbook } from '../../model/runbook.ts';
 import type { SavedShell } from './replay.ts';
 

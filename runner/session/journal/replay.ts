@@ -1,10 +1,10 @@
 // Replays a journal through today's pages, to find its values and the place at which a run goes on.
 import { UserError } from '../../errors.ts';
+import { takeEvent, type WalkCursor } from '../../incident/cursor.ts';
+import type { Entry } from '../../incident/entries.ts';
 import { type Journal, readFirstValues } from '../../incident/journal.ts';
 import type { PageLibrary } from '../../incident/library.ts';
-import type { Entry } from '../../incident/record.ts';
 import { Replay } from '../../incident/replay.ts';
-import { type Standing, takeEvent } from '../../incident/standing.ts';
 import { hasMask } from '../../mask/secrets.ts';
 import type { Plan } from '../../model/plan.ts';
 import { nameOf } from '../../present/step-place.ts';
@@ -32,9 +32,9 @@ export interface SavedShell {
 
 export function readSavedShell(pages: PageLibrary, journal: Journal): SavedShell {
   const program = pages.getProgram(journal.start.file);
-  const { standing } = replay(pages, program, journal, (_, value) => value ?? withheld);
-  const outer = Object.entries(readOuterValues(standing));
-  const all = [...outer, ...Object.entries(standing.variables)];
+  const { cursor } = replay(pages, program, journal, (_, value) => value ?? withheld);
+  const outer = Object.entries(readOuterValues(cursor));
+  const all = [...outer, ...Object.entries(cursor.variables)];
   const pickNames = (isWanted: (value: string) => boolean) => [
     ...new Set(all.flatMap(([name, value]) => (isWanted(value) ? name : []))),
   ];
@@ -54,7 +54,7 @@ export function readSavedShell(pages: PageLibrary, journal: Journal): SavedShell
 }
 
 /** Returns the page's own values, in place of those of the loop, the linked page or the undo in which the walk stands. */
-function readOuterValues({ state, variables }: Standing): Values {
+function readOuterValues({ state, variables }: WalkCursor): Values {
   const scopes = [...listScopes(state.stack), state.undo].toReversed();
   const outer = Object.assign({}, variables, ...scopes.map((scope) => scope?.shadowed));
   return Object.fromEntries(
@@ -78,10 +78,10 @@ export function restoreWalk(pages: PageLibrary, plan: Plan, saved: Journal): Res
     return (isTypedAgain ? plan.parameters[name] : value) ?? withheld;
   });
   refuseLostWay(replayed, journal);
-  const { program, halt, move, position, variables } = replayed.standing;
+  const { program, halt, move, position, variables } = replayed.cursor;
   const omitUnknown: ValueMap = (_, value) => (value === withheld ? null : value);
   // The run takes a halt again, so that it reports it and leaves the procedures that are open.
-  const state = mapState(halt ? move.from.state : replayed.standing.state, omitUnknown);
+  const state = mapState(halt ? move.from.state : replayed.cursor.state, omitUnknown);
   state.changes = restoreChanges(plan, program, journal);
   state.labels = { ...state.labels, ...plan.alert?.labels };
   state.pageUses = state.pageUses.map((use) => ({ ...use, isSetUp: false }));
@@ -160,13 +160,13 @@ function replay(
 }
 
 /** After an edit, the pages may not lead to the journal's last step, or not with the elements that it had. */
-function refuseLostWay({ standing, visits }: Replay<PageLibrary>, journal: Journal): void {
+function refuseLostWay({ cursor, visits }: Replay<PageLibrary>, journal: Journal): void {
   const last = visits.findLast(({ before }) => before.position !== undefined);
   const elements = last?.before.position?.elements ?? {};
   const isOtherTurn = Object.entries(last?.entry.each ?? {}).some(
     ([name, value]) => !hasMask(value) && elements[name] !== value,
   );
-  const isUnreached = standing.halt !== undefined && standing.move.event.kind === 'seek';
+  const isUnreached = cursor.halt !== undefined && cursor.move.event.kind === 'seek';
   const entry = listStepEntries(journal).at(-1);
   if (entry === undefined || (!isOtherTurn && !isUnreached)) return;
   throw new UserError(

@@ -70,7 +70,7 @@ function readChange(program: Program, attempt: Try): Change | undefined {
   // `--undo` runs Setup again.
   const isSetAgain = (name: string) => program.source.undoneSteps && fromSetup.has(name);
   const missing = [...loaded, ...hidden].filter((name) => !isSetAgain(name));
-  return withLostNames(change, [...new Set([...missing, ...listDoubted(step, attempt)])]);
+  return withLostNames(change, [...new Set([...missing, ...listUncertain(step, attempt)])]);
 }
 
 /** A step without a name is called by its position, so an edit above it gives its name to another step. */
@@ -96,7 +96,7 @@ function listWithheldNames(
   return needed.filter((name) => values[name] === withheld && program.written.has(name));
 }
 
-function listDoubted(step: Step, { begun, last }: Try): readonly string[] {
+function listUncertain(step: Step, { begun, last }: Try): readonly string[] {
   if (last.kind === 'result' && last.outcome === 'pass') return [];
   const [before = {}, after = {}] = [begun?.change?.values, last.change?.values];
   // The journal says that a variable has changed, but has the old value, only if the shell could not be asked.

@@ -1,6 +1,7 @@
 // The entries of a journal that are about a step.
+
+import type { EntryOf } from '../../incident/entries.ts';
 import type { Journal } from '../../incident/journal.ts';
-import type { EntryOf } from '../../incident/record.ts';
 import type { StepPlace } from '../../present/step-place.ts';
 
 export type StepEntry = EntryOf<'copy' | 'result'> & StepPlace;

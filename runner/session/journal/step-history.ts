@@ -5,7 +5,7 @@ import type { Outcome } from '../../model/verdict.ts';
 import { isNear, nameOf, type StepPlace } from '../../present/step-place.ts';
 import { listStepEntries } from './step-entries.ts';
 
-export interface Standing {
+export interface StepStatus {
   readonly place: StepPlace;
   /** Of its last run; `unknown` if that has no end; `skip` if it never ran. */
   readonly outcome: Outcome | 'unknown';
@@ -20,8 +20,8 @@ export interface Standing {
 }
 
 /** By `nameOf`. */
-export function standingsOf(journal: Journal): ReadonlyMap<string, Standing> {
-  const all = new Map<string, Standing>();
+export function readStepStatuses(journal: Journal): ReadonlyMap<string, StepStatus> {
+  const all = new Map<string, StepStatus>();
   for (const entry of listStepEntries(journal)) {
     const name = nameOf(entry);
     const before = all.get(name) ?? { place: entry, outcome: 'skip', begunAt: [] };
@@ -40,15 +40,15 @@ export function standingsOf(journal: Journal): ReadonlyMap<string, Standing> {
 }
 
 /** By step, those of this page and round. Of a loop that has ended, the first round that did not hold counts. */
-export function standingsNear(
-  all: ReadonlyMap<string, Standing>,
+export function statusesNear(
+  all: ReadonlyMap<string, StepStatus>,
   here: StepPlace,
-): ReadonlyMap<string, Standing> {
-  const near = new Map<string, Standing>();
-  for (const standing of all.values()) {
-    const { place } = standing;
+): ReadonlyMap<string, StepStatus> {
+  const near = new Map<string, StepStatus>();
+  for (const status of all.values()) {
+    const { place } = status;
     if (isNear(place, here) && (near.get(place.step)?.outcome ?? 'pass') === 'pass')
-      near.set(place.step, standing);
+      near.set(place.step, status);
   }
   return near;
 }
@@ -62,44 +62,44 @@ const outcomes = {
 } as const;
 
 /** Completes *The step …*. */
-export function describeStanding({ outcome, reason, excuse }: Standing): string {
+export function describeStatus({ outcome, reason, excuse }: StepStatus): string {
   const why = reason === undefined ? '' : `: ${reason}`;
   return `${outcomes[outcome]}${why}${excuse === undefined ? '' : ` (reason given: ${excuse})`}`;
 }
 
 /** One sentence; undefined if the step was never begun. `where`: such as *in this run*. */
-export function describeRuns(standing: Standing | undefined, where: string): string | undefined {
-  const at = standing?.begunAt.at(-1);
-  if (standing === undefined || at === undefined) return undefined;
-  const { length } = standing.begunAt;
+export function describeRuns(status: StepStatus | undefined, where: string): string | undefined {
+  const at = status?.begunAt.at(-1);
+  if (status === undefined || at === undefined) return undefined;
+  const { length } = status.begunAt;
   const when = `${length === 1 ? '' : `${length} times, last `}at ${at.replace(/\.\d+/, '')}`;
   const end =
-    standing.outcome === 'unknown' ? 'its result is unknown' : `it ${outcomes[standing.outcome]}`;
+    status.outcome === 'unknown' ? 'its result is unknown' : `it ${outcomes[status.outcome]}`;
   return `This step already ran ${where}, ${when}; ${end}.`;
 }
 
 /** Blocks that the page itself skips are no checks. */
 export function describeAbove(
   above: readonly Step[],
-  all: ReadonlyMap<string, Standing>,
+  all: ReadonlyMap<string, StepStatus>,
   here: StepPlace,
 ): readonly string[] {
-  const standings = standingsNear(all, here);
+  const statuses = statusesNear(all, here);
   const steps = above.filter(({ skipReason }) => skipReason === undefined);
-  const notRun = steps.filter(({ id }) => !standings.has(id)).map(({ id }) => `\`${id}\``);
-  const told = new Set(steps.map(({ id }) => standings.get(id)));
+  const notRun = steps.filter(({ id }) => !statuses.has(id)).map(({ id }) => `\`${id}\``);
+  const told = new Set(steps.map(({ id }) => statuses.get(id)));
   // The way here has led through other sections, pages and rounds.
-  const elsewhere = [...all].filter(([name, standing]) => {
-    const isAside = [here, standing.place].some(({ routed, each }) => routed ?? each);
-    return isAside && standing.outcome !== 'pass' && !told.has(standing) && name !== nameOf(here);
+  const elsewhere = [...all].filter(([name, status]) => {
+    const isAside = [here, status.place].some(({ routed, each }) => routed ?? each);
+    return isAside && status.outcome !== 'pass' && !told.has(status) && name !== nameOf(here);
   });
   return [
-    ...elsewhere.map(([name, one]) => `Earlier in this run, \`${name}\` ${describeStanding(one)}.`),
+    ...elsewhere.map(([name, one]) => `Earlier in this run, \`${name}\` ${describeStatus(one)}.`),
     ...(notRun.length === 0 ? [] : [`Above this step, not run: ${notRun.join(', ')}.`]),
     ...steps.flatMap(({ id }) => {
-      const standing = standings.get(id);
-      if (standing === undefined || standing.outcome === 'pass') return [];
-      return [`Above this step, \`${nameOf(standing.place)}\` ${describeStanding(standing)}.`];
+      const status = statuses.get(id);
+      if (status === undefined || status.outcome === 'pass') return [];
+      return [`Above this step, \`${nameOf(status.place)}\` ${describeStatus(status)}.`];
     }),
   ];
 }

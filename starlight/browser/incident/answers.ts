@@ -51,7 +51,7 @@ export function startAnswers(view: StepView): void {
   view.page.watch(() => {
     if (view.isNext && !wasNext) openFolds(group);
     wasNext = view.isNext;
-    const isRepeated = view.has(view.replay.standing.position) && findRepetition(view.replay);
+    const isRepeated = view.has(view.replay.cursor.position) && findRepetition(view.replay);
     hint.textContent = t(isRepeated ? 'answer.again' : 'answer.hint');
   });
 }
@@ -65,7 +65,7 @@ function takeRow(view: StepView, row: HTMLElement, event: MouseEvent): void {
   );
   const isChosen =
     row.ariaCurrent === 'true' && last !== undefined && view.has(last) && isDone(last);
-  if (isChosen && view.replay.standing.position === undefined) return;
+  if (isChosen && view.replay.cursor.position === undefined) return;
   event.preventDefault();
   if (event.detail > 1) return;
   if (isChosen) void goToNext(view.session);
@@ -131,12 +131,12 @@ function recordClick(view: StepView, place: Element, row: number | undefined): v
     view.remarks = [];
     view.objection = '';
     session.append(file, ...answerWithClick(view.replay, view, row, captured));
-    if (row !== undefined && view.replay.standing.position) void goToNext(session);
+    if (row !== undefined && view.replay.cursor.position) void goToNext(session);
     else view.focusResult();
   };
   const questions = listQuestions(view, row).map((name) => ({
     parameter: page.parameters.find((each) => each.name === name) ?? { name },
-    suggestion: view.offer.standing.variables[name],
+    suggestion: view.offer.cursor.variables[name],
     check: (value: string) => steps.flatMap((step) => refuseCapture(step, name, value) ?? [])[0],
   }));
   const { entry } = findResult(view.replay, file, steps[0], view.offer) ?? {};

@@ -65,7 +65,7 @@ function offerOther(session: Session): readonly Node[] {
     const isSame =
       incident.alert === alert && JSON.stringify(incident.labels) === JSON.stringify(labels);
     if (alert && !isSame) return false;
-    return new Replay(library, incident).standing.state.stack.length > 0;
+    return new Replay(library, incident).cursor.state.stack.length > 0;
   });
   return found ? [createResumeButton(session, found)] : [];
 }

@@ -1,5 +1,5 @@
 // Shows above a destructive command what it acts on and why, and holds it back while a check before it is open.
-import { classOf, findBasis, type Visit } from '../../../runner/incident/index.ts';
+import { classOf, findBasis, type LoggedVisit } from '../../../runner/incident/index.ts';
 import { element, setChildren, withCode } from '../dom.ts';
 import { createStepLink } from './navigation.ts';
 import type { StepView } from './step-view.ts';
@@ -39,7 +39,10 @@ function describeBasis({ replay, file, offer }: StepView): readonly HTMLElement[
   ];
 }
 
-function describeHold({ session, file, steps }: StepView, check: Visit): readonly HTMLElement[] {
+function describeHold(
+  { session, file, steps }: StepView,
+  check: LoggedVisit,
+): readonly HTMLElement[] {
   const onclick = () => session.append(file, { kind: 'jump', file, step: steps[0].id });
   return [
     element(

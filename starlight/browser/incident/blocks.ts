@@ -14,14 +14,14 @@ export function startLoop(block: HTMLElement, views: readonly StepView[]): void 
   block.querySelector(':scope > .loop-head')?.append(status);
   first?.page.watch(() => {
     const { replay, offer } = first;
-    const loop = offer.standing.state.stack.at(-1)?.loops.find((each) => each.scope === scope);
+    const loop = offer.cursor.state.stack.at(-1)?.loops.find((each) => each.scope === scope);
     if (loop === undefined) return setChildren(status);
     const { element: name, items, index } = loop;
-    const isRunning = replay.standing.state.stack.some(({ loops }) =>
+    const isRunning = replay.cursor.state.stack.some(({ loops }) =>
       loops.some((each) => each.scope === scope),
     );
     const marks = items.map((item, at) => {
-      const elements = JSON.stringify({ ...offer.standing.position?.elements, [name]: item });
+      const elements = JSON.stringify({ ...offer.cursor.position?.elements, [name]: item });
       const own = replay.visits.filter(
         (visit) =>
           inside.some((view) => view.has(visit)) &&
@@ -54,7 +54,7 @@ export function startRemedyEnd(end: HTMLElement, views: readonly StepView[]): vo
   const view = views.find(({ steps }) => steps.some(({ id }) => id === end.dataset['after']));
   const way = end.querySelector('.remedy-back');
   view?.page.watch(() => {
-    const place = findReturn(view.offer.standing);
+    const place = findReturn(view.offer.cursor);
     if (!place || !way) return;
     const page =
       place.file === view.file ? '' : ` (${view.session.library.getPage(place.file).title})`;

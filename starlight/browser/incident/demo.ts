@@ -24,7 +24,7 @@ export function startDemo(demo: HTMLElement, views: readonly StepView[]): void {
     view.page.watch(() => {
       const isRecorded = view.steps[0].id === recording[countDone()]?.id;
       setChildren(place, ...(view.isNext ? [isRecorded ? button : restart] : []));
-      const { position, halt } = view.replay.standing;
+      const { position, halt } = view.replay.cursor;
       const isOver = position === undefined && halt === undefined;
       if (end === null) return;
       end.hidden = !isOver;

@@ -3,8 +3,8 @@ import {
   confirmOutput,
   type Doubt,
   describeWhen,
+  type LoggedVisit,
   listUnmentioned,
-  type Visit,
 } from '../../../runner/incident/index.ts';
 import { describeMeaning } from '../../text/row-meaning.ts';
 import { element, withCode } from '../dom.ts';
@@ -15,14 +15,14 @@ import { t } from './text.ts';
 type Line = readonly (Node | string)[];
 
 /** The row that has matched, also while the incident has not followed it yet. */
-export function findMatchedRow({ entry, step, row }: Visit): number | undefined {
+export function findMatchedRow({ entry, step, row }: LoggedVisit): number | undefined {
   if (row !== undefined || entry.kind !== 'result') return row;
   const index = step.decision?.rows.findIndex((each) => describeWhen(each) === entry.row) ?? -1;
   return index < 0 ? undefined : index;
 }
 
 /** Returns nothing if there is no doubt about this output. */
-export function describeDoubt(view: StepView, visit: Visit): readonly Line[] {
+export function describeDoubt(view: StepView, visit: LoggedVisit): readonly Line[] {
   const { entry, file } = visit;
   if (entry.kind !== 'result') return [];
   // An incident of release 0.3.0 has no reason for its question, only the row that has matched.
@@ -46,7 +46,7 @@ export function describeDoubt(view: StepView, visit: Visit): readonly Line[] {
 }
 
 /** Returns what is in doubt, and what the reader can do about it. */
-function wordDoubt(doubt: Doubt, visit: Visit): readonly string[] {
+function wordDoubt(doubt: Doubt, visit: LoggedVisit): readonly string[] {
   if (doubt.kind === 'unrecognized') {
     const { cells = [], title } = visit.step.decision?.rows[findMatchedRow(visit) ?? -1] ?? {};
     const consequence = `${describeMeaning(cells[1])} ${describeMeaning(title)}`.trim();
@@ -80,7 +80,10 @@ function wordDoubt(doubt: Doubt, visit: Visit): readonly string[] {
 }
 
 /** In a loop, the terminal still has the output for the node before. */
-export function describeUnmentioned({ offer }: StepView, { entry, step }: Visit): readonly Line[] {
+export function describeUnmentioned(
+  { offer }: StepView,
+  { entry, step }: LoggedVisit,
+): readonly Line[] {
   const output = (entry.kind === 'result' && entry.output) || '';
   // A refusal says what is wrong, and need not name the value.
   if (output.split('\n').some((line) => step.refusals?.some((start) => line.startsWith(start))))

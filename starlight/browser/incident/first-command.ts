@@ -21,7 +21,7 @@ export function createFirstCommand(session: Session): HTMLElement {
 /** A command is offered out of its place only if it changes nothing, and if nothing has to be read or typed first. */
 function findCopyButton(session: Session): HTMLElement | undefined {
   const replay = session.current;
-  const position = replay?.standing.position;
+  const position = replay?.cursor.position;
   if (replay === undefined || position === undefined || session.isDemo) return undefined;
   if (replay.visits.some(({ entry, step }) => entry.kind === 'result' || step !== position.step))
     return undefined;

@@ -86,7 +86,7 @@ export async function followUrl({ current, isSaved }: Session, href: string): Pr
 }
 
 export async function goToNext(session: Session): Promise<void> {
-  const { position, halt } = session.current?.standing ?? {};
+  const { position, halt } = session.current?.cursor ?? {};
   const place = position ?? halt;
   const [unread] = session.current ? listUnread(session, session.current) : [];
   if (unread) await followUrl(session, addIncident(session, `#${unread.id}`));

@@ -12,7 +12,7 @@ import { t } from './text.ts';
 import { listUnread } from './unread.ts';
 
 export function describeNext(session: Session, replay: Replay): readonly (Node | string)[] {
-  const { position, halt } = replay.standing;
+  const { position, halt } = replay.cursor;
   const lead = [element('strong', {}, t('next.lead')), ' '];
   const unread = listUnread(session, replay).flatMap(({ id, title }) => [
     element('a', { href: addIncident(session, `#${id}`) }, title),
@@ -24,7 +24,7 @@ export function describeNext(session: Session, replay: Replay): readonly (Node |
   const cleanup = findCleanup(replay);
   const cleanupLink = cleanup ? [' ', createStepLink(session, cleanup, t('next.cleanup'))] : [];
   if (unread.length > 0) return [...lead, ...unread, t('next.last'), ...cleanupLink];
-  const word = listAwaited(replay.standing).length > 0 ? t('next.waiting') : t('next.stopped');
+  const word = listAwaited(replay.cursor).length > 0 ? t('next.waiting') : t('next.stopped');
   return [
     halt ? createStepLink(session, halt, word) : element('strong', {}, t('next.end')),
     ...cleanupLink,
@@ -32,7 +32,7 @@ export function describeNext(session: Session, replay: Replay): readonly (Node |
 }
 
 function nameNext(replay: Replay, position: Position): string {
-  const { state } = replay.standing;
+  const { state } = replay.cursor;
   const { step, undoes, rounds } = position;
   const previous = replay.visits.findLast(({ entry }) => entry.kind === 'result');
   const page = replay.library.getPage(position.file).title;

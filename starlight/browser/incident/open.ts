@@ -60,12 +60,10 @@ function beginOrJoin(session: Session, page: RunbookPage): void {
 /** Whether a link with these values is likely to come from the diagnosis that the reader has just run in this incident. */
 function hasPrinted({ library }: Session, incident: Incident, values: Values): boolean {
   if (!isOpen(incident, 1) || !library.pages.has(incident.file)) return false;
-  const { standing, visits } = new Replay(library, incident);
+  const { cursor, visits } = new Replay(library, incident);
   const hasDiagnosed = visits.at(-1)?.step.decision !== undefined;
-  const agrees = Object.entries(values).every(
-    ([name, value]) => standing.variables[name] === value,
-  );
-  return hasDiagnosed && agrees && standing.position !== undefined;
+  const agrees = Object.entries(values).every(([name, value]) => cursor.variables[name] === value);
+  return hasDiagnosed && agrees && cursor.position !== undefined;
 }
 
 /** A link with values and the anchor of a section, such as one that a diagnosis prints, begins there. */

@@ -1,10 +1,10 @@
 // Shows the reader's output in the place of the example, with a mark on the lines that have decided.
-import { findJudgedLines, findOutput, type Visit } from '../../../runner/incident/index.ts';
+import { findJudgedLines, findOutput, type LoggedVisit } from '../../../runner/incident/index.ts';
 import { element, setChildren } from '../dom.ts';
 import type { StepView } from './step-view.ts';
 import { t } from './text.ts';
 
-export function showOwnOutput(view: StepView, visit: Visit | undefined, row?: number): void {
+export function showOwnOutput(view: StepView, visit: LoggedVisit | undefined, row?: number): void {
   const output = visit && findOutput(view.replay.visits, visit);
   if (visit === undefined || !output) {
     setChildren(view.ownOutput);

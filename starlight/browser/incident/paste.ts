@@ -79,6 +79,6 @@ async function takeOutput(view: StepView, box: HTMLTextAreaElement): Promise<boo
 
 /** A step of a loop cannot be answered before its list is known. */
 export function demandList({ offer, group }: StepView): boolean {
-  if (offer.standing.halt) group.querySelector<HTMLElement>('.is-missing input')?.focus();
-  return offer.standing.halt !== undefined;
+  if (offer.cursor.halt) group.querySelector<HTMLElement>('.is-missing input')?.focus();
+  return offer.cursor.halt !== undefined;
 }

@@ -3,8 +3,8 @@ import {
   findMissingProgram,
   findResult,
   isDone,
+  type LoggedVisit,
   listAwaited,
-  type Visit,
 } from '../../../runner/incident/index.ts';
 import { describeMeaning } from '../../text/row-meaning.ts';
 import { element, setChildren, withCode } from '../dom.ts';
@@ -30,7 +30,7 @@ export function showResult(view: StepView): void {
   const last = replay.visits.findLast(
     ({ entry }) => entry.kind === 'copy' || entry.source !== 'reuse',
   );
-  const { position, halt } = replay.standing;
+  const { position, halt } = replay.cursor;
   const isLast = last !== undefined && view.has(last);
   const leadsOn =
     isLast &&
@@ -53,21 +53,21 @@ export function showResult(view: StepView): void {
 }
 
 /** A row of a shared table that this page does not show is marked by the row that stands for it. */
-function markRow({ rows }: StepView, visit: Visit | undefined): void {
+function markRow({ rows }: StepView, visit: LoggedVisit | undefined): void {
   const find = (index: number | undefined) => rows.find((row) => readRowIndex(row) === index);
   const current = find(visit?.row) ?? find(visit?.step.decision?.rows[visit.row ?? -1]?.via);
   for (const row of rows) row.ariaCurrent = row === current ? 'true' : null;
 }
 
 /** A row may well be bad news, so it is not green. */
-function findVerdict(visit: Visit | undefined): string {
+function findVerdict(visit: LoggedVisit | undefined): string {
   if (visit?.entry.kind !== 'result') return '';
   if (visit.entry.outcome === 'fail') return 'failed';
   if (visit.entry.outcome === 'unjudged') return 'could not judge';
   return isDone(visit) && visit.row === undefined ? 'passed' : '';
 }
 
-function describeVisit(view: StepView, visit: Visit): readonly Line[] {
+function describeVisit(view: StepView, visit: LoggedVisit): readonly Line[] {
   const { entry, step } = visit;
   const { remarks } = view;
   if (entry.kind !== 'result' || entry.outcome === 'skip') return [];
@@ -94,7 +94,7 @@ function describeMissing({ page }: StepView, program: string): readonly Line[] {
   ];
 }
 
-function describePass({ entry, step, row, variables, before }: Visit): Line {
+function describePass({ entry, step, row, variables, before }: LoggedVisit): Line {
   if (entry.kind !== 'result') return [];
   const isChecked = entry.source !== 'click';
   const meaning = describeMeaning(step.decision?.rows[row ?? -1]?.cells[1]);
@@ -106,7 +106,10 @@ function describePass({ entry, step, row, variables, before }: Visit): Line {
   return [element('strong', {}, ...withCode(lead)), ...learned.flatMap(withCode)];
 }
 
-function describeLast({ entry, before }: Visit, shown: Visit | undefined): readonly Line[] {
+function describeLast(
+  { entry, before }: LoggedVisit,
+  shown: LoggedVisit | undefined,
+): readonly Line[] {
   if (entry.kind === 'copy') return [[t('result.outOfOrder')]];
   const values = Object.values(before.position?.elements ?? {}).join(', ');
   return shown || !values ? [] : [[t('result.doneFor', { values })]];
@@ -114,7 +117,7 @@ function describeLast({ entry, before }: Visit, shown: Visit | undefined): reado
 
 function describeHalt(view: StepView): readonly Node[] {
   const { session, replay, page, rows } = view;
-  const awaited = listAwaited(replay.standing);
+  const awaited = listAwaited(replay.cursor);
   if (awaited.length > 0) {
     const questions = awaited.map(({ file, name }) => {
       const parameter = session.library
@@ -142,7 +145,7 @@ function describeHalt(view: StepView): readonly Node[] {
     ...(href ? [element('a', { href }, t('next.escalate'))] : []),
   ];
   return [
-    element('p', {}, element('strong', {}, ...withCode(replay.standing.halt?.reason ?? ''))),
+    element('p', {}, element('strong', {}, ...withCode(replay.cursor.halt?.reason ?? ''))),
     element(
       'p',
       { className: 'next' },

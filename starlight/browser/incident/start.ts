@@ -109,9 +109,9 @@ function createSource(
   const { file, parameters, tabs, link, source } = page;
   return {
     read() {
-      const { state, program, variables } = session.getReplay(file).standing;
+      const { state, program, variables } = session.getReplay(file).cursor;
       const isRunning = state.stack.some((frame) => program.getBody(frame).file === file);
-      const own = Object.entries((!isRunning && views[0]?.offer.standing.variables) || {}).filter(
+      const own = Object.entries((!isRunning && views[0]?.offer.cursor.variables) || {}).filter(
         ([name]) => !(name in tabs),
       );
       return withDefaults({ ...variables, ...Object.fromEntries(own) }, parameters);
@@ -130,7 +130,7 @@ function createSource(
 }
 
 function readStepValues({ offer, session }: StepView): StepValues {
-  const { needs, values, refusals, standing } = offer;
+  const { needs, values, refusals, cursor } = offer;
   const lacking = needs.filter(
     ({ name, isOptional, isSetInShell, isForCheck, list }) =>
       !(name in values) &&
@@ -143,6 +143,6 @@ function readStepValues({ offer, session }: StepView): StepValues {
     needs,
     values,
     refusals,
-    asked: [...new Set([...listAwaited(standing), ...lacking].map(({ name }) => name))],
+    asked: [...new Set([...listAwaited(cursor), ...lacking].map(({ name }) => name))],
   };
 }

@@ -45,9 +45,9 @@ export class StepView implements Block {
 
   /** Already while the first value is typed: if the page moved when the field is left, that click would miss. */
   get isNext(): boolean {
-    const { incident, standing } = this.replay;
+    const { incident, cursor } = this.replay;
     return (
-      (this.session.id !== undefined || incident.entries.length > 0) && this.has(standing.position)
+      (this.session.id !== undefined || incident.entries.length > 0) && this.has(cursor.position)
     );
   }
 

@@ -1,6 +1,6 @@
 // Finds what a reader of the paper would come to before the next step, although it has no step: a numbered section, the
 // chosen tab, or the text below a table. A link straight to that step would pass over it.
-import type { Replay, Visit } from '../../../runner/incident/index.ts';
+import type { LoggedVisit, Replay } from '../../../runner/incident/index.ts';
 import { all } from '../dom.ts';
 import { listClosingNotes } from './closing-notes.ts';
 import type { Session } from './session.ts';
@@ -12,8 +12,8 @@ export interface Unread {
 }
 
 /** Looks only at the pages in this document. Another page says it when the reader arrives there. */
-export function listUnread({ pages }: Session, { standing, visits }: Replay): readonly Unread[] {
-  const { position, halt } = standing;
+export function listUnread({ pages }: Session, { cursor, visits }: Replay): readonly Unread[] {
+  const { position, halt } = cursor;
   const last = visits.at(-1);
   const page = [position, last].flatMap((place) =>
     pages.filter(({ file }) => file === place?.file),
@@ -50,7 +50,7 @@ export function listUnread({ pages }: Session, { standing, visits }: Replay): re
 function findStart(
   root: Element,
   group: Element,
-  { entry, step, row }: Visit,
+  { entry, step, row }: LoggedVisit,
 ): Element | undefined {
   if (entry.kind !== 'result' || entry.outcome !== 'pass') return undefined;
   const chosen = step.decision?.rows[row ?? -1];
@@ -63,7 +63,7 @@ function findStart(
 }
 
 /** Without a table, the notes stand directly below the result, where the reader sees them. */
-function listNotes(root: Element, group: Element, { step }: Visit): readonly Unread[] {
+function listNotes(root: Element, group: Element, { step }: LoggedVisit): readonly Unread[] {
   const rows = all(root, `[data-decides="${step.id}"] tbody tr`);
   const [first] = rows.length > 0 ? listClosingNotes({ group, rows }) : [];
   if (first === undefined) return [];

@@ -14,7 +14,7 @@ const markOf = (changes = {}) => ({
   ...changes,
 });
 const holderOf = (changes = {}) => ({
-  machine: 'desk',
+  machine: 'terminal',
   pid: 7,
   started: 's',
   work: 'paint',
@@ -47,7 +47,7 @@ function createWorld(marks = {}) {
           ...access,
         },
       };
-      return runProcedure(procedure, createDesk(world, pid, operator), options).finally(() =>
+      return runProcedure(procedure, createTerminal(world, pid, operator), options).finally(() =>
         world.running.delete(pid),
       );
     },
@@ -74,13 +74,13 @@ function paintRules(world, work) {
   };
 }
 
-function createDesk(world, pid: number, operator: string) {
+function createTerminal(world, pid: number, operator: string) {
   const isRunning = (holder) =>
-    holder.machine === 'desk' ? world.running.has(holder.pid) : undefined;
+    holder.machine === 'terminal' ? world.running.has(holder.pid) : undefined;
   return {
     marks: {
       operator,
-      process: { machine: 'desk', pid, started: 's' },
+      process: { machine: 'terminal', pid, started: 's' },
       isRunning,
       now: () => Date.parse('2990-01-01T00:00:00.250Z'),
       read: async (nodes) =>

@@ -1,6 +1,6 @@
 // Disks for the tests of the order in which nodes start.
 import type { Copy, Disk, History } from '../../../ops/client/disks.ts';
-import type { Survey, SurveyedNode } from '../../../ops/procedures/restart/order.ts';
+import type { DiskSurvey, SurveyedNode } from '../../../ops/procedures/restart/order.ts';
 
 export const voters = ['a', 'b', 'c'];
 export const history: History = { cluster: 'c1', epoch: 0, recovery: '' };
@@ -50,8 +50,8 @@ export const running = (node: string, content: Content) => nodeWith(node, 'runni
 export const stopped = (node: string, content: Content) => nodeWith(node, 'stopped', content);
 export const held = (node: string, content: Content) => nodeWith(node, 'held', content);
 
-export const withoutMajority = (...nodes: SurveyedNode[]): Survey => ({ nodes, led: [] });
-export const withMajority = (...nodes: SurveyedNode[]): Survey => ({
+export const withoutMajority = (...nodes: SurveyedNode[]): DiskSurvey => ({ nodes, led: [] });
+export const withMajority = (...nodes: SurveyedNode[]): DiskSurvey => ({
   nodes,
   led: ['_catalog', 'orders'],
 });

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { describeFailure, type Failure } from '../../../ops/cli/failure.ts';
 import type { Copy, Disk } from '../../../ops/client/disks.ts';
 import { findMajorityWithout, holds, isAhead } from '../../../ops/procedures/restart/logs.ts';
-import type { Survey } from '../../../ops/procedures/restart/order.ts';
+import type { DiskSurvey } from '../../../ops/procedures/restart/order.ts';
 import { planStart, type StartRequest } from '../../../ops/procedures/restart/start.ts';
 import {
   copyAfterElection,
@@ -20,11 +20,11 @@ const plain = { first: [], notes: [] };
 const unknown: Disk = { kind: 'unknown', reason: 'no route to host' };
 const empty: Disk = { kind: 'empty' };
 
-function start(survey: Survey, more: Partial<StartRequest> = {}) {
+function start(survey: DiskSurvey, more: Partial<StartRequest> = {}) {
   return planStart({ node: 'a', startsNewer: true, acceptsLoss: false, ...more }, survey);
 }
 
-function refusalOf(survey: Survey, more: Partial<StartRequest> = {}): string {
+function refusalOf(survey: DiskSurvey, more: Partial<StartRequest> = {}): string {
   try {
     return `not refused: ${JSON.stringify(start(survey, more))}`;
   } catch (error) {

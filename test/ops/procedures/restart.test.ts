@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { describeFailure, type Failure, Refusal } from '../../../ops/cli/failure.ts';
-import { permitStop, type Standing } from '../../../ops/procedures/restart/permission.ts';
+import { type Participation, permitStop } from '../../../ops/procedures/restart/permission.ts';
 import {
   confirmRestart,
   needsSurvey,
@@ -30,14 +30,14 @@ const request: RestartRequest = {
   acceptsLoss: false,
 };
 
-function serving(unreachable: readonly string[] = [], isDrained = false): Standing {
+function serving(unreachable: readonly string[] = [], isDrained = false): Participation {
   const groups = [{ name: 'the catalog', holders: voters, unreachable, lagging: [] }];
   return { kind: 'serving', groups, unreliable: new Map(), isDrained };
 }
 
 const healthy: RestartState = {
   enabled: 'enabled',
-  standing: serving(),
+  participation: serving(),
   halfRestore: null,
   configErrors: [],
   disk: diskWith([copyTo(10)]),
@@ -45,8 +45,8 @@ const healthy: RestartState = {
   restartedAt: null,
   hasOwnDrain: false,
 };
-const down = { standing: { kind: 'absent', presence: 'down' }, disk: null } as const;
-const needed = { standing: serving(['c']) };
+const down = { participation: { kind: 'absent', presence: 'down' }, disk: null } as const;
+const needed = { participation: serving(['c']) };
 const behind = {
   ...down,
   survey: withoutMajority(stopped('a', 10), running('b', 10), stopped('c', 50)),
@@ -73,7 +73,7 @@ describe('the permission to stop a node', () => {
     reasons: ['no answer'],
   } as const;
 
-  test.each<[Standing, string, boolean]>([
+  test.each<[Participation, string, boolean]>([
     [{ kind: 'alone' }, 'it is the only node of its cluster', false],
     [{ kind: 'uninitialized' }, 'it is not initialized', false],
     [{ kind: 'absent', presence: 'frozen' }, 'it is frozen', true],
@@ -81,20 +81,20 @@ describe('the permission to stop a node', () => {
     [{ kind: 'expired' }, 'the certificates have expired', true],
     [serving(), 'the others keep every majority', false],
     [unseen, 'there is no majority to lose', true],
-  ])('is given for %j', (standing, reason, readsDisks) => {
-    expect(permitStop('a', standing)).toBe(reason);
-    expect(needsSurvey(standing)).toBe(readsDisks);
+  ])('is given for %j', (participation, reason, readsDisks) => {
+    expect(permitStop('a', participation)).toBe(reason);
+    expect(needsSurvey(participation)).toBe(readsDisks);
   });
 
-  test.each<Standing>([
+  test.each<Participation>([
     { kind: 'unknown', reasons: ['no answer'] },
     { ...unseen, isMajorityClaimed: true },
     { ...unseen, unheard: ['running', 'unreachable', 'down'] },
     { ...unseen, unheard: ['running', 'running', 'down'] },
     { ...unseen, voters: ['a', 'b'] },
     { ...unseen, voters: ['b', 'c', 'd'] },
-  ])('is refused if a majority may exist unseen: %j', (standing) => {
-    expect(refusalOf({ standing })).toMatch(
+  ])('is refused if a majority may exist unseen: %j', (participation) => {
+    expect(refusalOf({ participation })).toMatch(
       /^refused: cannot tell whether the cluster needs a, which is running\n {2}no answer\n/,
     );
   });
@@ -139,9 +139,9 @@ describe('the plan', () => {
 
   test("ends the drain of an earlier restart, and leaves somebody else's", () => {
     expect(plan({ ...down, hasOwnDrain: true }).tasks.at(-1)?.kind).toBe('undrain');
-    const standing = serving([], true);
-    expect(plan({ standing }).notes).toEqual(['a was drained before, and stays drained']);
-    expect(plan({ standing, hasOwnDrain: true }).notes).toEqual([]);
+    const participation = serving([], true);
+    expect(plan({ participation }).notes).toEqual(['a was drained before, and stays drained']);
+    expect(plan({ participation, hasOwnDrain: true }).notes).toEqual([]);
   });
 
   test('starts a newer node first, and looks again before the older one', () => {
@@ -183,11 +183,11 @@ describe('the plan', () => {
 
   test('says when it could not read the disk', () => {
     const disk = { kind: 'unknown', reason: 'an older release' } as const;
-    for (const standing of [serving(), { kind: 'alone' } as const])
-      expect(plan({ disk, standing }).notes).toEqual([
+    for (const participation of [serving(), { kind: 'alone' } as const])
+      expect(plan({ disk, participation }).notes).toEqual([
         'not measured: whether a can start again from its disk (an older release)',
       ]);
-    expect(plan({ disk, standing: { kind: 'uninitialized' } }).notes).toEqual([]);
+    expect(plan({ disk, participation: { kind: 'uninitialized' } }).notes).toEqual([]);
   });
 
   test('leaves a needed node alone that systemd has just restarted, and never says that it may be stopped', () => {

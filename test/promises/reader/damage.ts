@@ -23,7 +23,7 @@ export interface Damage {
 export function listDamages(turn: Turn): readonly Damage[] {
   const output = readTerminal(turn.visit)?.trimEnd();
   if (output === undefined || turn.answer === 'reused' || turn.answer === 'clicked') return [];
-  const { variables } = turn.before.standing;
+  const { variables } = turn.before.cursor;
   // The output of a command for the whole cluster is about no node in particular.
   const given = (names: RegExp) =>
     namesNeededBy(turn.block.steps[0]).flatMap((name) =>
@@ -106,7 +106,7 @@ export async function findHarm(
   if (entries[0]?.outcome !== 'pass') return undefined;
   let replay = append(first.before, entries.slice(0, 1));
   for (const turn of [...later, undefined]) {
-    const { position } = replay.standing;
+    const { position } = replay.cursor;
     if (position === undefined) return undefined;
     const isOfRun = turn?.block.steps[0] === position.step;
     const command = offerStep(replay, position.file, [position.step]).command.text;
@@ -122,7 +122,7 @@ export async function findHarm(
 }
 
 function hasSameValues(one: Replay, other: Replay): boolean {
-  return JSON.stringify(one.standing.variables) === JSON.stringify(other.standing.variables);
+  return JSON.stringify(one.cursor.variables) === JSON.stringify(other.cursor.variables);
 }
 
 /** Answers as in the run. Returns undefined if the browser asks now, where it did not then. */

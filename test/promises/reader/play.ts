@@ -10,12 +10,12 @@ import {
   Replay,
   type SiteLibrary,
 } from '../../../runner/incident/index.ts';
-import type { Visit } from '../../../runner/model/trace.ts';
+import type { LoggedVisit } from '../../../runner/model/trace.ts';
 import { readTerminal, type Selection, selections, type TracedRun } from './recorded-runs.ts';
 
 /** A turn is one recorded step, as the reader has met it. */
 export interface Turn {
-  readonly visit: Visit;
+  readonly visit: LoggedVisit;
   readonly before: Replay;
   readonly block: Block;
   /** This is what the Copy button has given. */
@@ -50,7 +50,7 @@ export async function playRun(
       turn.answer === 'reused' ? turn.entries : turn.entries.filter((entry) => !isReused(entry)),
     );
   }
-  const { position } = replay.standing;
+  const { position } = replay.cursor;
   // After a section that the scenario has chosen, the browser offers the main path of the page.
   const hasJumped = replay.incident.entries.some(({ kind }) => kind === 'jump');
   const isOver =
@@ -84,8 +84,8 @@ function describeStart({ file, startedAt, scenario, trace }: TracedRun): Inciden
 }
 
 /** A scenario may ask for a section that Next does not lead to, such as the Rollback. A reader goes there too. */
-function chooseEntrance(replay: Replay, { file, id }: Visit): Replay {
-  const { position, halt } = replay.standing;
+function chooseEntrance(replay: Replay, { file, id }: LoggedVisit): Replay {
+  const { position, halt } = replay.cursor;
   if (position?.step.id === id || halt || file !== replay.incident.file) return replay;
   if (position !== undefined && replay.visits.length > 0 && !position.step.isForLater)
     return replay;
@@ -95,11 +95,11 @@ function chooseEntrance(replay: Replay, { file, id }: Visit): Replay {
 /** Returns the turn, or the way in which the browser differs from the run. */
 async function takeTurn(
   before: Replay,
-  visit: Visit,
+  visit: LoggedVisit,
   selection: Selection,
   reused: Entry | undefined,
 ): Promise<Turn | string> {
-  const { position, halt } = before.standing;
+  const { position, halt } = before.cursor;
   if (position?.file !== visit.file || position.step.id !== visit.id)
     return `the browser offers ${position?.step.id ?? halt?.reason ?? 'nothing'}`;
   const block = { file: visit.file, steps: [position.step] } as const;

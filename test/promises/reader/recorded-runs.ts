@@ -2,7 +2,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseRecord } from '../../../runner/index.ts';
-import type { Trace, Visit } from '../../../runner/model/trace.ts';
+import type { LoggedVisit, Trace } from '../../../runner/model/trace.ts';
 import { project } from '../../site/support/project.ts';
 
 export interface TracedRun {
@@ -24,7 +24,7 @@ export function nameRun({ scenario, file }: Omit<TracedRun, 'trace'>): string {
 }
 
 /** Returns both streams in one, or undefined if the record lacks the output. A tool prints its notes first, and its errors last. */
-export function readTerminal({ output }: Visit): string | undefined {
+export function readTerminal({ output }: LoggedVisit): string | undefined {
   if (output === undefined) return undefined;
   const { stdout = '', stderr = '', exitCode = 0 } = output;
   return exitCode === 0 || stderr.startsWith('Waiting') ? stderr + stdout : stdout + stderr;

@@ -51,7 +51,7 @@ export function createReader(texts: readonly string[], start: Partial<Incident> 
     offer,
     add,
     next() {
-      const { position, halt } = replay().standing;
+      const { position, halt } = replay().cursor;
       return position
         ? offer(position.step.id).command.text.replaceAll('\n', '; ')
         : (halt?.reason ?? 'the end');

@@ -83,7 +83,7 @@ test('the same command on the next page is not asked for again', async () => {
 
 test('a loop asks for its list, and each element has results of its own', () => {
   const reader = createReader([upgrade]);
-  expect(listAwaited(reader.replay().standing)).toEqual([{ file: 'p.md', name: 'NODES' }]);
+  expect(listAwaited(reader.replay().cursor)).toEqual([{ file: 'p.md', name: 'NODES' }]);
   expect(reader.offer('stop').command.missing).toEqual(['NODE']);
   reader.type('NODES', 'a b');
   reader.click('drain');
@@ -160,7 +160,7 @@ test('a linked page waits for its parameter, but not for its secret', () => {
     ),
   ]);
   reader.click('doctor', 0);
-  expect(listAwaited(reader.replay().standing)).toEqual([{ file: 'q.md', name: 'NEW' }]);
+  expect(listAwaited(reader.replay().cursor)).toEqual([{ file: 'q.md', name: 'NEW' }]);
   reader.type('NEW', 'd', 'q.md');
   expect(reader.next()).toBe('export NEW=d; export KEY; add $NEW');
 });

@@ -8,7 +8,7 @@ function words(body: string): string {
   const [first, ...others] = stepsOf(body);
   if (first === undefined) throw new Error('a page with a step');
   return stepHeader([first, ...others])
-    .replace(/<span data-doubt-of.*?<\/span>/, '')
+    .replace(/<span data-badge-of.*?<\/span>/, '')
     .replaceAll(/<\/(?:span|a)>/g, '|')
     .replaceAll(/<[^>]+>/g, '')
     .replaceAll(/\|+/g, '|');

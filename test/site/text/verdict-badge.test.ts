@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { doubtSlot, fillVerdictSlots } from '../../../starlight/text/verdict-badge.ts';
+import { badgeSlot, fillVerdictSlots } from '../../../starlight/text/verdict-badge.ts';
 
 const passed = { word: 'passed' as const, durationMs: 5 };
 const failed = { word: 'failed' as const, reason: '<b> & "c"', durationMs: 15 };
 const showHeader = (verdicts: object) =>
-  fillVerdictSlots(doubtSlot(['a', 'b']), new Map(Object.entries(verdicts))).replaceAll(
+  fillVerdictSlots(badgeSlot(['a', 'b']), new Map(Object.entries(verdicts))).replaceAll(
     /<[^>]+>/g,
     '',
   );

@@ -3,8 +3,8 @@ import { Failure } from '../../../cli/failure.ts';
 import { waitUntil } from '../../../cli/wait.ts';
 import type { PodRecord, PodState, PodTask } from '../../../procedures/backup/pods.ts';
 import type { NodeOutcome } from '../../../procedures/backup/state.ts';
-import { note } from '../../../procedures/desk.ts';
 import type { Access } from '../../../procedures/rules.ts';
+import { note } from '../../../procedures/terminal.ts';
 import { listRestoreWords } from '../engram-words.ts';
 import { applyObjects, kubectl, readObject, tryInOperatorPod } from './kubectl.ts';
 import {

@@ -11,7 +11,6 @@ import { reachRecorders } from '../../../client/recorder.ts';
 import { remoteOn } from '../../../client/ssh.ts';
 import { type Cluster, findMember } from '../../../procedures/cluster.ts';
 import { readCluster, readProblems, type Within } from '../../../procedures/cluster-state.ts';
-import { note } from '../../../procedures/desk.ts';
 import type {
   AdditionOutcome,
   AdditionRequest,
@@ -19,6 +18,7 @@ import type {
   AdditionTask,
 } from '../../../procedures/nodes/addition.ts';
 import type { Run } from '../../../procedures/rules.ts';
+import { note } from '../../../procedures/terminal.ts';
 import { editSeeds, findMissingSeed, readSeedLists, type SeedList } from '../seeds.ts';
 import { composeConfiguration, listUnfitness, readIntent, writeIntent } from './newcomer.ts';
 

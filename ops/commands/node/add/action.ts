@@ -2,9 +2,9 @@
 import { Failure } from '../../../cli/failure.ts';
 import { connect } from '../../../connect/connect.ts';
 import { parseWithin, readCluster } from '../../../procedures/cluster-state.ts';
-import { openDesk, type WorkOptions } from '../../../procedures/desk.ts';
 import { runProcedure } from '../../../procedures/frame.ts';
 import { additionRules } from '../../../procedures/nodes/addition.ts';
+import { openTerminal, type WorkOptions } from '../../../procedures/terminal.ts';
 import { actOnNewcomer, measureAddition, observeAddition } from './access.ts';
 
 type Options = WorkOptions & { readonly within: string; readonly replaces?: string };
@@ -23,7 +23,7 @@ export async function nodeAdd(node: string, options: Options): Promise<void> {
         measure: () => measureAddition(addition),
       },
     },
-    openDesk(connection),
+    openTerminal(connection),
     options,
   );
 }

@@ -14,7 +14,7 @@ import {
   revertHostFile,
   runOnHost,
 } from '../../../client/host-file.ts';
-import { type Plan, saveLines } from './plan.ts';
+import { type FirewallPlan, saveLines } from './plan.ts';
 
 export type Changed = Omit<Edited, 'changed'> & {
   readonly exceptions: readonly string[];
@@ -59,7 +59,7 @@ async function runAsRoot(host: Host, commands: readonly string[], what: string):
 /** `bootFile`: what the host loads at boot. If it no longer loads, or a command fails, everything is taken back. */
 export async function addExceptions(
   host: Host,
-  { exceptions, file }: Plan,
+  { exceptions, file }: FirewallPlan,
   { block, bootFile }: { readonly block: Block; readonly bootFile: string },
   { dryRun = false, again }: EditOptions,
 ): Promise<Changed> {

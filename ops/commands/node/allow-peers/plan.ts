@@ -3,7 +3,7 @@ import { isIPv6 } from 'node:net';
 import * as shlex from 'shlex';
 import { appendLines, type Block, EditConflict, policyRule } from '../../../../host/index.ts';
 
-export type Survey = {
+export type FirewallSurvey = {
   /** The rules in effect. */
   readonly nftables: string;
   readonly iptables: string;
@@ -20,7 +20,7 @@ export type Survey = {
 /** Shell commands for root. `remove` can be repeated. */
 type Exception = { readonly add: string; readonly remove: string; readonly line?: string };
 
-export type Plan = {
+export type FirewallPlan = {
   readonly exceptions: readonly Exception[];
   /** Where they are saved; null if the blocking chain is not saved either. */
   readonly file: string | null;
@@ -38,7 +38,10 @@ const ownersByName = Object.entries({
   Tailscale: /\bts-/,
 });
 
-export function planExceptions(blocks: readonly [Block, ...Block[]], survey: Survey): Plan {
+export function planExceptions(
+  blocks: readonly [Block, ...Block[]],
+  survey: FirewallSurvey,
+): FirewallPlan {
   const [first] = blocks;
   const isUfws = ({ tool, table, chain, rule }: Block) =>
     `${tool} ${table}` === 'iptables filter' &&
@@ -75,7 +78,7 @@ function describeMatch({ kind, packet }: Block) {
   return { end, address, port: `${port} ${packet[port]}`, isReply: kind === 'reply' };
 }
 
-function planNft(blocks: readonly Block[], table: string, survey: Survey): Plan {
+function planNft(blocks: readonly Block[], table: string, survey: FirewallSurvey): FirewallPlan {
   const body = findTable(survey.saved, table);
   const folder = blocks.every(
     ({ rule, chain }) => rule === policyRule && chain === blocks[0]?.chain,
@@ -125,7 +128,11 @@ function findInclude(table: string, chain: string): string | undefined {
   return /^[^}]*include\s+"(\/[\w./-]+\/\*[\w.]*)"\s*\}/.exec(flat)?.[1];
 }
 
-function planIptables(blocks: readonly Block[], table: string, { file, saved }: Survey): Plan {
+function planIptables(
+  blocks: readonly Block[],
+  table: string,
+  { file, saved }: FirewallSurvey,
+): FirewallPlan {
   const part = saved.split(/^\*/m).find((one) => one.split(/\s/)[0] === table) ?? '';
   const exceptions = blocks.map((block): Exception => {
     const { end, address, port, isReply } = describeMatch(block);
@@ -142,7 +149,7 @@ function planIptables(blocks: readonly Block[], table: string, { file, saved }: 
   return { exceptions, file: exceptions.some(({ line }) => line) ? file : null };
 }
 
-function planUfw(blocks: readonly Block[], { iptables }: Survey): Plan {
+function planUfw(blocks: readonly Block[], { iptables }: FirewallSurvey): FirewallPlan {
   const file = '/etc/ufw/user.rules';
   if (blocks.some(({ chain, kind }) => kind === 'reply' || chain.startsWith('ufw-before')))
     return { exceptions: [], file, foreignOwner: '/etc/ufw/before.rules' };

@@ -5,7 +5,7 @@ import type { Block } from '../../../../host/index.ts';
 import { linesOf, readSections, sectionScript } from '../../../../host/index.ts';
 import { Failure } from '../../../cli/failure.ts';
 import { type Host, requireSuccess, runOnHost } from '../../../client/host-file.ts';
-import type { Survey } from './plan.ts';
+import type { FirewallSurvey } from './plan.ts';
 
 const managers = 'firewalld shorewall ferm firehol csf arno-iptables-firewall pve-firewall';
 const scriptFolders = '/usr/local/bin /usr/local/sbin';
@@ -28,7 +28,7 @@ show netfilter-persistent /etc/iptables/rules.v4 || show iptables /etc/sysconfig
 export async function surveyHost(
   host: Host,
   { tool, table }: Block,
-): Promise<Omit<Survey, 'nftables' | 'iptables'>> {
+): Promise<Omit<FirewallSurvey, 'nftables' | 'iptables'>> {
   const search =
     tool === 'nft'
       ? `--exclude='nftables.conf*' -wF ${shlex.quote(`table ${table}`)} /etc`

@@ -6,8 +6,8 @@ import { type Host, keptFolder } from '../../../client/host-file.ts';
 import { readMarks, refuseMarked } from '../../../client/maintenance/store.ts';
 import { requireHost } from '../../../client/ssh.ts';
 import { connect } from '../../../connect/connect.ts';
-import type { WorkOptions } from '../../../procedures/desk.ts';
 import { restartSilently } from '../../../procedures/restart/restart.ts';
+import type { WorkOptions } from '../../../procedures/terminal.ts';
 
 type Options = WorkOptions & { readonly revert?: boolean };
 type OwnedFile = { readonly owner: string; readonly mode: string; readonly path: string };

@@ -14,7 +14,6 @@ import {
   readCluster,
   readSettled,
 } from '../../../procedures/cluster-state.ts';
-import { openDesk, type WorkOptions } from '../../../procedures/desk.ts';
 import { runProcedure } from '../../../procedures/frame.ts';
 import {
   needsFreshStart,
@@ -28,6 +27,7 @@ import {
 import { restartInTurn } from '../../../procedures/restart/turn.ts';
 import type { Access } from '../../../procedures/rules.ts';
 import { listStaleKeys } from '../../../procedures/stale-keys.ts';
+import { openTerminal, type WorkOptions } from '../../../procedures/terminal.ts';
 
 type Options = WorkOptions & { readonly within: string; readonly otherCluster?: boolean };
 
@@ -51,7 +51,7 @@ export async function rebuildNode(name: string, options: Options): Promise<void>
     }),
   };
   const rules = rebuildRules({ node, acceptsOtherCluster: options.otherCluster === true });
-  await runProcedure({ rules, access }, openDesk(connection), options);
+  await runProcedure({ rules, access }, openTerminal(connection), options);
 }
 
 async function observeRebuild(connection: Connection, host: Host): Promise<RebuildState> {

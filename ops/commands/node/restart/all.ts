@@ -13,7 +13,6 @@ import {
   readDamage,
   readProblems,
 } from '../../../procedures/cluster-state.ts';
-import { openDesk, type WorkOptions } from '../../../procedures/desk.ts';
 import { runProcedure } from '../../../procedures/frame.ts';
 import {
   type BootedHost,
@@ -25,6 +24,7 @@ import {
 import { hasOwnDrain } from '../../../procedures/restart/drain.ts';
 import { readTurns, restartInTurn } from '../../../procedures/restart/turn.ts';
 import type { Access } from '../../../procedures/rules.ts';
+import { openTerminal, type WorkOptions } from '../../../procedures/terminal.ts';
 
 type Options = WorkOptions & { readonly rebootSince?: string; readonly within: string };
 
@@ -49,7 +49,7 @@ export async function restartAll(options: Options): Promise<void> {
     },
     measure: () => readRound(connection, reboot !== undefined),
   };
-  await runProcedure({ rules: restartAllRules(reboot), access }, openDesk(connection), options);
+  await runProcedure({ rules: restartAllRules(reboot), access }, openTerminal(connection), options);
 }
 
 async function observeRound(

@@ -3,7 +3,6 @@ import { Failure } from '../../../cli/failure.ts';
 import { connect } from '../../../connect/connect.ts';
 import { findMember } from '../../../procedures/cluster.ts';
 import { parseWithin, readCluster, readProblems } from '../../../procedures/cluster-state.ts';
-import { openDesk, type WorkOptions } from '../../../procedures/desk.ts';
 import { runProcedure } from '../../../procedures/frame.ts';
 import {
   type Departure,
@@ -19,6 +18,7 @@ import {
   replacementRules,
 } from '../../../procedures/nodes/replacement.ts';
 import type { Access } from '../../../procedures/rules.ts';
+import { openTerminal, type WorkOptions } from '../../../procedures/terminal.ts';
 import { actOnNewcomer, listUnseeded, observeAddition } from '../add/access.ts';
 import { requireNodeName } from '../add/action.ts';
 import { readSeedLists } from '../seeds.ts';
@@ -53,7 +53,7 @@ export async function removeNode(
     measure: () => measureDeparture(leaving),
   };
   const rules = removalRules({ node, isDead });
-  await runProcedure({ rules, access }, openDesk(connection), options);
+  await runProcedure({ rules, access }, openTerminal(connection), options);
 }
 
 export async function replaceNode(
@@ -89,7 +89,7 @@ export async function replaceNode(
     },
   };
   const rules = replacementRules(node, successor);
-  await runProcedure({ rules, access }, openDesk(connection), options);
+  await runProcedure({ rules, access }, openTerminal(connection), options);
 }
 
 async function openLeaving(name: string, options: Options): Promise<Leaving> {

@@ -5,7 +5,6 @@ import { Failure } from '../../../cli/failure.ts';
 import type { Connection } from '../../../client/connection.ts';
 import { send } from '../../../client/node-api.ts';
 import { connect } from '../../../connect/connect.ts';
-import { openDesk, type WorkOptions } from '../../../procedures/desk.ts';
 import { runProcedure } from '../../../procedures/frame.ts';
 import {
   type FreezeOutcome,
@@ -19,6 +18,7 @@ import {
   unfreezeRules,
 } from '../../../procedures/partition/freeze.ts';
 import type { Access } from '../../../procedures/rules.ts';
+import { openTerminal, type WorkOptions } from '../../../procedures/terminal.ts';
 import { askNodes } from '../ask.ts';
 import { toStandpoint } from '../overview.ts';
 import { copyFiles, hasFolder, readDataFolder } from './files.ts';
@@ -66,7 +66,7 @@ export async function freezeSide(side: string, options: WorkOptions): Promise<vo
   };
   await runProcedure<FreezeState & Reachable, FreezeTask, FreezeOutcome>(
     { rules: freezeRules(named), access },
-    openDesk(connection),
+    openTerminal(connection),
     options,
   );
 }
@@ -80,7 +80,7 @@ export async function unfreezeSide(side: string, options: WorkOptions): Promise<
   };
   await runProcedure<Partition & Reachable, UnfreezeTask, Partition>(
     { rules: unfreezeRules(named), access },
-    openDesk(connection),
+    openTerminal(connection),
     options,
   );
 }

@@ -44,16 +44,16 @@ export function deploy(process, { nodes, options }) {
       if (!findWitness(site)) site.initialize(nodes.toSorted());
       await awaitAllCopies(process);
     },
-    remember: () => Object.assign(site.desk, { pinnedId: readCluster(site).id }),
+    remember: () => Object.assign(site.terminal, { pinnedId: readCluster(site).id }),
   };
   const access = {
     observe: () => ({
       hosts: nodes.map(readHost),
-      pinnedId: site.desk.pinnedId,
+      pinnedId: site.terminal.pinnedId,
       foundId: findWitness(site) && site.hosts[nodes[0]].process ? clusterId : null,
     }),
     act: ({ kind }) => acts[kind](),
-    measure: () => ({ cluster: readCluster(site), pinnedId: site.desk.pinnedId }),
+    measure: () => ({ cluster: readCluster(site), pinnedId: site.terminal.pinnedId }),
   };
   return process.perform(deploymentRules(nodes), access, options);
 }

@@ -99,7 +99,7 @@ export class ModelProcess {
         await this.step();
       },
     };
-    return runProcedure({ rules: this.#mutate(rules), access }, this.#openDesk(), {
+    return runProcedure({ rules: this.#mutate(rules), access }, this.#openTerminal(), {
       dryRun: options['dry-run'],
       during: options.during,
     });
@@ -134,7 +134,7 @@ export class ModelProcess {
     this.#ended.resolve({ code, text: this.printed() });
   }
 
-  #openDesk() {
+  #openTerminal() {
     const marks = {
       operator: `${this.#operator}@operator`,
       process: { machine: 'operator', pid: this.pid, started: '' },

@@ -25,7 +25,7 @@ import {
   waitFor,
 } from './readings.ts';
 
-function readStanding({ site, readMark }, node, during) {
+function readParticipation({ site, readMark }, node, during) {
   if (!site.hosts[node].process) return { kind: 'absent', presence: 'down' };
   if (!site.isAlive(node)) return { kind: 'outside' };
   const { members } = site.catalog;
@@ -65,8 +65,11 @@ function reachRestart(process, request) {
   const { node, during } = request;
   const host = login(site, node);
   const assess = () => {
-    const standing = readStanding(process, node, during);
-    return { standing, survey: needsSurvey(standing) ? readSurvey(process, node, during) : null };
+    const participation = readParticipation(process, node, during);
+    return {
+      participation,
+      survey: needsSurvey(participation) ? readSurvey(process, node, during) : null,
+    };
   };
   const earlier = host.process;
   const undrain = () => {
@@ -183,11 +186,11 @@ export function rotate(process, { options }) {
   }
   const access = {
     observe() {
-      const isBegun = site.desk.pair !== undefined;
+      const isBegun = site.terminal.pair !== undefined;
       const problems = isBegun ? [] : readProblems(site);
       requireHealthy(problems);
       const names = listNodes(site);
-      const pair = site.desk.pair ?? {
+      const pair = site.terminal.pair ?? {
         old: site.hosts[names[0]].secret,
         new: `secret-${site.nextId()}`,
       };
@@ -196,9 +199,9 @@ export function rotate(process, { options }) {
       return { nodes: readSecrets(pair), isBegun, problems, damage, turns, pair };
     },
     async act({ kind, node, round }, { state: { pair }, during }) {
-      if (kind === 'create-secret') site.desk.pair = pair;
+      if (kind === 'create-secret') site.terminal.pair = pair;
       else if (kind === 'adopt-secret')
-        Object.assign(site.desk, { secret: site.desk.pair?.new, pair: undefined });
+        Object.assign(site.terminal, { secret: site.terminal.pair?.new, pair: undefined });
       else {
         await writeRound(login(site, node), round, pair);
         await restartInTurn(process, node, during);
@@ -207,7 +210,7 @@ export function rotate(process, { options }) {
     measure: ({ pair }) => ({
       cluster: readCluster(site),
       nodes: readSecrets(pair),
-      isSaved: site.desk.secret === pair.new,
+      isSaved: site.terminal.secret === pair.new,
     }),
   };
   return process.perform(rotationRules('cluster-secret'), access, options);

@@ -11,7 +11,7 @@ export class Site {
   /** Null for hosts. */
   statefulSet = null;
   /** The files on the operator's machine. */
-  desk = { secret: 'first', pair: undefined, pinnedId: null };
+  terminal = { secret: 'first', pair: undefined, pinnedId: null };
   /** For each snapshot, the copy of each node. For each log, what is archived of it. */
   backups = { exports: new Map(), logs: new Map() };
   /** A node of the majority, if there is one. */
@@ -40,7 +40,7 @@ export class Site {
       this.start(this.hosts[name]);
     }
     this.initialize(members);
-    this.desk.pinnedId = clusterId;
+    this.terminal.pinnedId = clusterId;
     this.hosts[members.at(-1)].hasTypo = hasTypo;
   }
 

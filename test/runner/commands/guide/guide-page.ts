@@ -1,8 +1,8 @@
 // The page that the guide's tests lead through, and the program on its screen.
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Entry } from '../../../../runner/incident/entries.ts';
 import type { Journal } from '../../../../runner/incident/journal.ts';
-import type { Entry } from '../../../../runner/incident/record.ts';
 import { openJournal } from '../../../../runner/session/journal/file.ts';
 import { openScreen, type Screen } from '../../../support/screen.ts';
 import { cliEnvironment, main, node, page } from '../../cli/run-cli.ts';

@@ -59,7 +59,7 @@ function read(start: Incident, effects: string[], changes: number): Incident {
   let incident = start;
   for (const goal = effects.length + changes; effects.length < goal; ) {
     const replay = new Replay(library, incident);
-    const { file, step } = replay.standing.position ?? expect.unreachable('No step is left');
+    const { file, step } = replay.cursor.position ?? expect.unreachable('No step is left');
     const { values } = offerStep(replay, file, [step]);
     const isSlow = !effects.includes('stop c');
     if (step.id !== 'ask') effects.push(`${step.id} ${Object.values(values).join(' ')}`);
@@ -96,7 +96,7 @@ test.each([0, 1, 2, 3])('a reader goes on after %i changes of the guide', async 
   for (const shared of [await decodeIncident(findLink(screen)), readIncidentText(file)]) {
     const done = [...effects()];
     const incident = read(place(shared), done, all.length - made);
-    expect([done, new Replay(library, incident).standing.position]).toEqual([all, undefined]);
+    expect([done, new Replay(library, incident).cursor.position]).toEqual([all, undefined]);
   }
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import type { Entry, Start } from '../../../../runner/incident/entries.ts';
 import { type Journal, parseJournal, splitJournal } from '../../../../runner/incident/journal.ts';
-import type { Entry, Start } from '../../../../runner/incident/record.ts';
 import { shortenOutput } from '../../../../runner/present/shorten.ts';
 import { journalMarkdown } from '../../../../runner/session/journal/markdown.ts';
 import { describeOutcome } from '../../../../runner/session/journal/outcome.ts';

@@ -55,7 +55,7 @@ function expectSamePlace(folder: string, screen: string, story: string): void {
   const text = readFileSync(join(folder, journalPath(folder)), 'utf8');
   const replay = new Replay(library, relocateIncident(readIncidentText(text), [], 'a.md'));
   const card = screen.slice(screen.search(/Step \d+ of (?![\s\S]*Step \d+ of )/));
-  const { position } = replay.standing;
+  const { position } = replay.cursor;
   expect(position?.step.id, story).toBe(/^.*? {2}(\S+)/.exec(card)?.[1]);
   if (position === undefined) return;
   const { values } = offerStep(replay, position.file, [position.step]);

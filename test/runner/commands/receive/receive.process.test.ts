@@ -69,7 +69,7 @@ test('the link continues at the next step, on another page and with its values',
     return publishPage(runbook, `/${path}`, (link) => link);
   });
   const replay = new Replay(new SiteLibrary(pages), incident);
-  const { position } = replay.standing;
+  const { position } = replay.cursor;
   expect(position).toMatchObject({ file: 'disk.md', step: { id: 'start' } });
   expect(position && offerStep(replay, position.file, [position.step]).values).toMatchObject({
     DISK: 'sdb',

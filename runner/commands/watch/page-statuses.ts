@@ -17,16 +17,16 @@ const words = {
   pass: 'passed',
 } as const;
 
-type Standing = keyof typeof words;
+type PageStatus = keyof typeof words;
 
-const standings = Object.keys(words) as readonly Standing[];
+const statuses = Object.keys(words) as readonly PageStatus[];
 
 interface Result {
-  readonly standing: Standing;
+  readonly status: PageStatus;
   readonly scenario: string | undefined;
 }
 
-export class Standings {
+export class PageStatuses {
   /** Pages that have errors and were not run. */
   readonly broken = new Set<string>();
   /** By page and variant. */
@@ -52,7 +52,7 @@ export class Standings {
     for (const run of runbooks)
       this.#of
         .get(run.file)
-        ?.set(variantOf(run), { standing: standingOf(run), scenario: run.scenario?.file });
+        ?.set(variantOf(run), { status: statusOf(run), scenario: run.scenario?.file });
   }
 
   /** `watching 3 runbooks: 1 failed, 2 passed; press Ctrl-C to stop`. Of a page's runs, the worst counts. */
@@ -60,9 +60,9 @@ export class Standings {
     const worst = [...this.#of].map(([file, runs]) =>
       this.broken.has(file)
         ? 'wrong'
-        : standings.find((kind) => [...runs.values()].some(({ standing }) => standing === kind)),
+        : statuses.find((kind) => [...runs.values()].some(({ status }) => status === kind)),
     );
-    const counts = standings.flatMap((kind) => {
+    const counts = statuses.flatMap((kind) => {
       const many = worst.filter((each) => each === kind).length;
       return many === 0 ? [] : [`${many} ${words[kind]}`];
     });
@@ -71,6 +71,6 @@ export class Standings {
   }
 }
 
-function standingOf(run: RunbookReport): Standing {
+function statusOf(run: RunbookReport): PageStatus {
   return waitsForPerson(run) ? 'waits' : run.outcome;
 }

@@ -15,7 +15,7 @@ import {
   writeMark,
 } from '../client/maintenance/store.ts';
 import { reachRecorders } from '../client/recorder.ts';
-import type { Desk } from './frame.ts';
+import type { Terminal } from './frame.ts';
 import type { Marks } from './lock.ts';
 
 /** The options that every procedure has. */
@@ -28,8 +28,8 @@ export function nameOperator(): string {
   return `${SUDO_USER || USER || LOGNAME || `uid-${process.getuid?.()}`}@${hostname()}`;
 }
 
-export function openDesk(connection: Connection): Desk {
-  return createDesk(
+export function openTerminal(connection: Connection): Terminal {
+  return createTerminal(
     {
       read: (nodes) => readMarks(connection, nodes),
       write: (reading, mark) => writeMark(connection, reading, mark),
@@ -39,7 +39,10 @@ export function openDesk(connection: Connection): Desk {
 }
 
 /** For marks that are not reached through a connection to the cluster. */
-export function createDesk(store: Pick<Marks, 'read' | 'write'>, record: Desk['record']): Desk {
+export function createTerminal(
+  store: Pick<Marks, 'read' | 'write'>,
+  record: Terminal['record'],
+): Terminal {
   const { pid } = process;
   return {
     marks: {

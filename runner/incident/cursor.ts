@@ -14,8 +14,8 @@ import {
   type Values,
   type WalkState,
 } from '../walk/state.ts';
+import type { Incident } from './entries.ts';
 import type { PageLibrary } from './library.ts';
-import type { Incident } from './record.ts';
 
 interface Snapshot {
   readonly program: Program;
@@ -23,8 +23,8 @@ interface Snapshot {
   readonly variables: Values;
 }
 
-/** A standing is the state of a walk, with its variables and its next step. */
-export interface Standing extends Snapshot {
+/** A cursor is the state of a walk, with its variables and its next step. */
+export interface WalkCursor extends Snapshot {
   /** This is the next step. There is none at the end, or after a halt. */
   readonly position: Position | undefined;
   /** This says why the walk has stopped. The state is then the one from before, so that the reader can still go on. */
@@ -34,10 +34,10 @@ export interface Standing extends Snapshot {
 }
 
 /**
- * Returns the standing at the first step. A parameter gets the link's value, or else the alert's label, or else its
+ * Returns the cursor at the first step. A parameter gets the link's value, or else the alert's label, or else its
  * default.
  */
-export function beginWalk(library: PageLibrary, { file, labels, values }: Incident): Standing {
+export function beginWalk(library: PageLibrary, { file, labels, values }: Incident): WalkCursor {
   const program = library.getProgram(file);
   const given = Object.fromEntries(
     Object.entries(values).filter(([name]) => library.names.has(name)),
@@ -60,8 +60,8 @@ export function beginWalk(library: PageLibrary, { file, labels, values }: Incide
   );
 }
 
-/** Returns the standing after an event. */
-export function takeEvent({ program, state, variables }: Snapshot, event: WalkEvent): Standing {
+/** Returns the cursor after an event. */
+export function takeEvent({ program, state, variables }: Snapshot, event: WalkEvent): WalkCursor {
   let known: Bindings = variables;
   let next = advanceWalk(program, state, event, known);
   // The runner would ask its shell for the other variables. Here they have no value.
@@ -97,86 +97,85 @@ export function applyBindings(variables: Values, bindings: Bindings): Values {
   );
 }
 
-export function isAt({ position }: Standing, file: string, id: string): boolean {
+export function isAt({ position }: WalkCursor, file: string, id: string): boolean {
   return position?.file === file && position.step.id === id;
 }
 
-/** Returns the standing at a step that the reader has chosen, on any page. */
+/** Returns the cursor at a step that the reader has chosen, on any page. */
 export function moveTo(
   library: PageLibrary,
-  standing: Standing,
+  cursor: WalkCursor,
   file: string,
   step: Step,
-): Standing {
-  if (isAt(standing, file, step.id)) return standing;
-  const program = library.extendProgram(standing.program, file);
+): WalkCursor {
+  if (isAt(cursor, file, step.id)) return cursor;
+  const program = library.extendProgram(cursor.program, file);
   return takeEvent(
-    { ...standing, program },
+    { ...cursor, program },
     { kind: 'seek', to: library.findDestination(file, step) },
   );
 }
 
 /** Sets a variable, or removes it if the value is null. */
-export function setVariable(standing: Standing, name: string, value: string | null): Standing {
+export function setVariable(cursor: WalkCursor, name: string, value: string | null): WalkCursor {
   const assign = ({ program, state, variables }: Snapshot): Snapshot => ({
     program,
     state: { ...state, assigned: [...new Set([...state.assigned, name])] },
     variables: applyBindings(variables, { [name]: value }),
   });
-  const { halt, position, move } = standing;
+  const { halt, position, move } = cursor;
   const isListOfLoop = position?.step.each?.some(({ list }) => list === name);
   const mayLeadElsewhere = halt?.kind === 'fail' || isListOfLoop;
   if (!mayLeadElsewhere)
-    return { ...standing, ...assign(standing), move: { ...move, from: assign(move.from) } };
+    return { ...cursor, ...assign(cursor), move: { ...move, from: assign(move.from) } };
   const repeated = takeEvent(assign(move.from), move.event);
   return switchTab(repeated, name, value);
 }
 
 /** Sets a parameter of the first page. While a loop or a linked page uses its name, it is the value that comes back after that. */
-export function setParameter(standing: Standing, name: string, value: string): Standing {
-  const stack = copyFrames(standing.state.stack);
+export function setParameter(cursor: WalkCursor, name: string, value: string): WalkCursor {
+  const stack = copyFrames(cursor.state.stack);
   const scope = listScopes(stack).find(({ shadowed }) => Object.hasOwn(shadowed, name));
-  if (scope === undefined)
-    return { ...standing, variables: { ...standing.variables, [name]: value } };
+  if (scope === undefined) return { ...cursor, variables: { ...cursor.variables, [name]: value } };
   scope.shadowed = { ...scope.shadowed, [name]: value };
-  return { ...standing, state: { ...standing.state, stack } };
+  return { ...cursor, state: { ...cursor.state, stack } };
 }
 
 /**
- * Returns the standing at which the runner goes on after an interruption. A change that was tried is offered for an undo
+ * Returns the cursor at which the runner goes on after an interruption. A change that was tried is offered for an undo
  * before it runs again. Otherwise the step that has led into a remedy runs again, because its finding may be gone.
  */
-export function resumeWalk(standing: Standing, tried: 'pass' | 'fail' | undefined): Standing {
-  const { position, state } = standing;
-  if (position === undefined || state.suspended) return standing;
+export function resumeWalk(cursor: WalkCursor, tried: 'pass' | 'fail' | undefined): WalkCursor {
+  const { position, state } = cursor;
+  if (position === undefined || state.suspended) return cursor;
   if (tried === undefined || position.step.undo === undefined)
-    return takeEvent(standing, { kind: 'recheck' });
-  const undoValues = readUndoValues(standing);
-  return takeEvent(standing, { kind: 'result', outcome: 'fail', request: 'retry', undoValues });
+    return takeEvent(cursor, { kind: 'recheck' });
+  const undoValues = readUndoValues(cursor);
+  return takeEvent(cursor, { kind: 'result', outcome: 'fail', request: 'retry', undoValues });
 }
 
 /** If the next step is in a tab that the new value of its variable does not choose, goes to the tab that it does choose. */
-function switchTab(standing: Standing, name: string, value: string | null): Standing {
-  const loops = standing.position?.step.each ?? [];
+function switchTab(cursor: WalkCursor, name: string, value: string | null): WalkCursor {
+  const loops = cursor.position?.step.each ?? [];
   const isInOtherTab = loops.some(({ list, only }) => list === name && only && only !== value);
-  const frame = standing.state.stack.at(-1);
-  if (!isInOtherTab || frame === undefined) return standing;
-  const { file, steps } = standing.program.getBody(frame);
+  const frame = cursor.state.stack.at(-1);
+  if (!isInOtherTab || frame === undefined) return cursor;
+  const { file, steps } = cursor.program.getBody(frame);
   const first = steps.find(({ each = [] }) =>
     each.some(({ list, only }) => list === name && only === value),
   );
-  if (first === undefined) return standing;
+  if (first === undefined) return cursor;
   const to = { file, step: first.id, course: frame.procedure };
-  return takeEvent(standing, { kind: 'seek', to });
+  return takeEvent(cursor, { kind: 'seek', to });
 }
 
-/** Returns whether two standings are in the same turn of their loops. */
-export function haveSameElements(one: Standing, other: Standing): boolean {
+/** Returns whether two cursors are in the same turn of their loops. */
+export function haveSameElements(one: WalkCursor, other: WalkCursor): boolean {
   return JSON.stringify(one.position?.elements) === JSON.stringify(other.position?.elements);
 }
 
 /** Returns the values that the undo of the next step would need. */
-export function readUndoValues({ position, variables }: Standing): Bindings {
+export function readUndoValues({ position, variables }: WalkCursor): Bindings {
   const names = position?.undoNames ?? [];
   return Object.fromEntries(names.map((name) => [name, variables[name] ?? null]));
 }
