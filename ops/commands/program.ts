@@ -40,45 +40,63 @@ import { trafficCommand } from './traffic/command.ts';
 import { upgradeCommands, versionCommands } from './upgrade/command.ts';
 import { validateCommands } from './validate/command.ts';
 
-/** By the first argument, in the order of the help. */
-const groups: Readonly<Record<string, (exit: SetExitCode) => OpsCommand>> = {
-  cluster: clusterCommands,
-  deploy: deployCommand,
-  node: nodeCommands,
-  maintenance: maintenanceCommands,
-  changes: changesCommands,
-  ssh: sshCommand,
-  fault: faultCommands,
-  spaces: spacesCommands,
-  rebalance: rebalanceCommands,
-  balance: balanceCommands,
-  capacity: capacityCommands,
-  replication: replicationCommands,
-  backup: backupCommands,
-  key: keyCommands,
-  certificate: certificateCommands,
-  secret: secretCommands,
-  preflight: preflightCommand,
-  health: healthCommand,
-  doctor: doctorCommand,
-  alert: alertCommands,
-  api: apiCommand,
-  config: configCommands,
-  partition: partitionCommands,
-  diagnostics: diagnosticsCommand,
-  traffic: trafficCommand,
-  consistency: consistencyCommands,
-  swim: swimCommands,
-  convergence: convergenceCommands,
-  divergence: divergenceCommands,
-  conflict: conflictCommands,
-  gossip: gossipCommands,
-  load: loadCommands,
-  history: historyCommands,
-  upgrade: upgradeCommands,
-  validate: validateCommands,
-  version: versionCommands,
-  conformance: conformanceCommand,
+type Commands = Readonly<Record<string, (exit: SetExitCode) => OpsCommand>>;
+
+/** The commands by their first word, below the headings that they have in the help. */
+const tasks: Readonly<Record<string, Commands>> = {
+  'Find out what is wrong:': {
+    doctor: doctorCommand,
+    health: healthCommand,
+    alert: alertCommands,
+    changes: changesCommands,
+    traffic: trafficCommand,
+    diagnostics: diagnosticsCommand,
+    swim: swimCommands,
+  },
+  'Work on nodes and their hosts:': {
+    node: nodeCommands,
+    maintenance: maintenanceCommands,
+    preflight: preflightCommand,
+    ssh: sshCommand,
+    api: apiCommand,
+    config: configCommands,
+  },
+  'Deploy and upgrade:': {
+    deploy: deployCommand,
+    upgrade: upgradeCommands,
+    version: versionCommands,
+    capacity: capacityCommands,
+  },
+  'Manage spaces, their copies and backups:': {
+    spaces: spacesCommands,
+    replication: replicationCommands,
+    balance: balanceCommands,
+    rebalance: rebalanceCommands,
+    backup: backupCommands,
+  },
+  'Recover from a partition:': {
+    partition: partitionCommands,
+    convergence: convergenceCommands,
+    consistency: consistencyCommands,
+    divergence: divergenceCommands,
+    conflict: conflictCommands,
+    gossip: gossipCommands,
+  },
+  'Manage keys and certificates:': {
+    key: keyCommands,
+    certificate: certificateCommands,
+    secret: secretCommands,
+  },
+  'Validate a cluster:': {
+    validate: validateCommands,
+    load: loadCommands,
+    history: historyCommands,
+    conformance: conformanceCommand,
+  },
+  'Use a test cluster:': {
+    cluster: clusterCommands,
+    fault: faultCommands,
+  },
 };
 
 /**
@@ -91,7 +109,9 @@ export function createProgram(exit: SetExitCode, word = ''): OpsCommand {
       'Operate Engram clusters: any cluster whose nodes are listed in CLUSTER_NODES, or a test cluster on this machine.',
     )
     .version(packageFile.version, '--version', 'print the version')
-    .configureHelp({ sortSubcommands: false })
+    .configureHelp({ sortSubcommands: false, subcommandDescription: summarize })
+    .commandsGroup('Get help:')
+    .helpCommand('help [command]', 'Show what a command does, with its options and examples.')
     .enablePositionalOptions()
     .examples(
       'health --nodes node-1',
@@ -101,12 +121,21 @@ export function createProgram(exit: SetExitCode, word = ''): OpsCommand {
       'node kill node-2',
       'cluster down',
     );
-  const wanted = Object.hasOwn(groups, word) ? [groups[word]] : Object.values(groups);
-  for (const group of wanted) if (group !== undefined) program.addCommand(group(exit));
+  const isKnown = Object.values(tasks).some((commands) => Object.hasOwn(commands, word));
+  for (const [heading, commands] of Object.entries(tasks)) {
+    program.commandsGroup(heading);
+    for (const [name, create] of Object.entries(commands))
+      if (!isKnown || name === word) program.addCommand(create(exit));
+  }
   for (const command of everyCommand(program)) {
     command.exitOverride().showHelpAfterError('hint: add --help to see the usage');
   }
   return program;
+}
+
+/** Returns the first sentence of a command's description. Its own help has the rest. */
+function summarize(command: Command): string {
+  return command.description().replace(/\. [A-Z].*/s, '.');
 }
 
 function* everyCommand(command: Command): Generator<Command> {

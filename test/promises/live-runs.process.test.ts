@@ -226,6 +226,8 @@ test('a holder that falls silent loses the lock, and makes no further change onc
 }, async () => {
   const { folder, effects } = await livePage(pause + waiting + effect('promote'));
   const first = await holdPage(folder);
+  // Stopped any earlier, it would end at the timeout of its first step, and never ask for the lock again.
+  await expect.poll(() => readPostMortem(folder), patience).toContain('`wait`');
   first.child.kill('SIGSTOP');
   onTestFinished(() => void first.child.kill('SIGCONT'));
   await expect.poll(() => readdirSync(join(folder, '.runbook/locks')), patience).toEqual([]);
