@@ -85,7 +85,7 @@ export async function askBackups(site, host, untilMs) {
     if (state === 'restorable') {
       const chosen = {
         ...measureReach(site, one, untilMs),
-        isPresent: backups.participationOf(one) === 'present',
+        isPresent: backups.standingOf(one) === 'present',
       };
       return { ...answer, chosen, faults };
     }
