@@ -1,6 +1,5 @@
 // Public API of the npm package. Its types do not depend on any library.
-export { checkRunbook } from './check/check-runbook.ts';
-export type { Template, TemplateSection } from './check/template.ts';
+
 export type { Diagnostic, Severity } from './model/diagnostic.ts';
 export type {
   DrillCheck,
@@ -15,8 +14,10 @@ export type { PolicyConfig, PolicyDecision } from './model/policy.ts';
 export type { RunbookReport, RunReport, StepReport, Totals } from './model/report.ts';
 export type { Runbook, RunbookFacts, Section, Step, StepRisk } from './model/runbook.ts';
 export type { Mismatch, Outcome } from './model/verdict.ts';
-export { alertSlug, runbookUrlPath } from './parse/alert-slug.ts';
-export { type PageSource, type ParsedRunbook, parseRunbook } from './parse/parse-runbook.ts';
+export { checkRunbook } from './page/check/check-runbook.ts';
+export type { Template, TemplateSection } from './page/check/template.ts';
+export { alertSlug, runbookUrlPath } from './page/parse/alert-slug.ts';
+export { type PageSource, type ParsedRunbook, parseRunbook } from './page/parse/parse-runbook.ts';
 export { planRun, planRuns } from './plan/plan-run.ts';
 export type {
   AlertsConfig,

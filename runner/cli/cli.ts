@@ -11,7 +11,7 @@ export async function cli(argv: readonly string[], io: Io): Promise<number> {
   const hasReports =
     ['run', 'merge'].includes(argv[0] ?? '') && argv.some((word) => word.startsWith('--report'));
   if (!hasReports) return await execute(argv, io);
-  const { findOldReports, removeOldReports } = await import('../project/results/old-reports.ts');
+  const { findOldReports, removeOldReports } = await import('../results/files/old-reports.ts');
   const old = findOldReports(argv, io.cwd);
   const exitCode = await execute(argv, io);
   try {

@@ -1,7 +1,7 @@
 // On a second Ctrl-C: kills all child processes and removes temporary files at once, without teardown.
-import { signalProcess } from '../execute/process-group.ts';
-import { findByEnvironment } from '../execute/process-table.ts';
-import { ownRuns, removeRunFolder } from '../execute/run-folder.ts';
+import { signalProcess } from '../shell/process-group.ts';
+import { findByEnvironment } from '../shell/process-table.ts';
+import { ownRuns, removeRunFolder } from '../shell/run-folder.ts';
 
 /** Synchronous, because the process exits right after it. */
 export function endOwnRuns(): void {

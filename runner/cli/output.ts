@@ -1,5 +1,5 @@
 // Wraps stdout and stderr as outputs of the command line.
-import { writeDirectly } from '../execute/write-directly.ts';
+import { writeDirectly } from '../shell/write-directly.ts';
 import type { Output } from '../system/io.ts';
 
 export interface StreamOutput {

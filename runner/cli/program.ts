@@ -1,32 +1,32 @@
-// The command line's grammar, one file per command in `grammar/`. Commands are loaded on demand, so help starts fast.
+// The command line's grammar, which each command declares in its `command.ts`. Commands are loaded on demand, so help starts fast.
 
 import { Command } from 'commander';
-import { addApprove } from '../commands/approve/command.ts';
-import { addCheck } from '../commands/check/command.ts';
-import { addComplete, addCompletion } from '../commands/completion/command.ts';
-import { addDrill } from '../commands/drill/command.ts';
-import { addExplain } from '../commands/explain/command.ts';
-import { addGuide } from '../commands/guide/command.ts';
-import { addImport } from '../commands/import/command.ts';
-import { addInit } from '../commands/init/command.ts';
-import { addJournal } from '../commands/journal/command.ts';
-import { addJudge } from '../commands/judge/command.ts';
-import { addList } from '../commands/list/command.ts';
-import { addLsp } from '../commands/lsp/command.ts';
-import { addMcp } from '../commands/mcp/command.ts';
-import { addMerge } from '../commands/merge/command.ts';
-import { addReference } from '../commands/options/reference.ts';
-import type { OnExit } from '../commands/options/shared.ts';
-import { addPlan } from '../commands/plan/command.ts';
-import { addReceive } from '../commands/receive/command.ts';
-import { addRecord } from '../commands/record/command.ts';
-import { addRun } from '../commands/run/command.ts';
-import { addTrain } from '../commands/train/command.ts';
-import { addUpdate } from '../commands/update/command.ts';
-import { addVacuity } from '../commands/vacuity/command.ts';
-import { addWatch } from '../commands/watch/command.ts';
 import { exitCodeMeanings } from '../system/exit-code.ts';
 import type { Io } from '../system/io.ts';
+import { addApprove } from './commands/approve/command.ts';
+import { addCheck } from './commands/check/command.ts';
+import { addComplete, addCompletion } from './commands/completion/command.ts';
+import { addDrill } from './commands/drill/command.ts';
+import { addExplain } from './commands/explain/command.ts';
+import { addGuide } from './commands/guide/command.ts';
+import { addImport } from './commands/import/command.ts';
+import { addInit } from './commands/init/command.ts';
+import { addJournal } from './commands/journal/command.ts';
+import { addJudge } from './commands/judge/command.ts';
+import { addList } from './commands/list/command.ts';
+import { addLsp } from './commands/lsp/command.ts';
+import { addMcp } from './commands/mcp/command.ts';
+import { addMerge } from './commands/merge/command.ts';
+import { addReference } from './commands/options/reference.ts';
+import type { OnExit } from './commands/options/shared.ts';
+import { addPlan } from './commands/plan/command.ts';
+import { addReceive } from './commands/receive/command.ts';
+import { addRecord } from './commands/record/command.ts';
+import { addRun } from './commands/run/command.ts';
+import { addTrain } from './commands/train/command.ts';
+import { addUpdate } from './commands/update/command.ts';
+import { addVacuity } from './commands/vacuity/command.ts';
+import { addWatch } from './commands/watch/command.ts';
 
 type Grammars = Readonly<Record<string, (program: Command, io: Io, onExit: OnExit) => void>>;
 

@@ -1,8 +1,9 @@
 // Whether a step by hand asks for what the stand-in of its scenario would do.
-import { readVariables } from '../execute/kept-variables.ts';
-import type { Session } from '../execute/session.ts';
+
 import { containsPhrase, fillVariables, listVariables } from '../model/instruction.ts';
-import { NoShell } from './no-shell.ts';
+import { readVariables } from '../shell/kept-variables.ts';
+import type { Session } from '../shell/session.ts';
+import { NoShell } from './shells/no-shell.ts';
 
 export interface Request {
   /** The text of the step, with the variables of the page. */

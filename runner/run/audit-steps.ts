@@ -1,15 +1,16 @@
 // Runs the steps of a fixture's section *Audit*, whose output a page must leave unchanged.
-import type { Session } from '../execute/session.ts';
+
 import { decode } from '../judge/printable.ts';
 import { maskStepReport } from '../mask/mask-report.ts';
 import type { PlannedPhase } from '../model/plan.ts';
 import type { StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
 import { listAuditSteps } from '../model/scenario.ts';
+import type { Session } from '../shell/session.ts';
 import type { RunbookContext } from './context.ts';
-import { NoShell } from './no-shell.ts';
 import { type RunParts, runInShell } from './run-step.ts';
 import type { RunSessions } from './sessions.ts';
+import { NoShell } from './shells/no-shell.ts';
 import { reportNotRun } from './step-report.ts';
 
 interface AuditedRun extends RunParts {

@@ -29,7 +29,7 @@ export async function recordBefore(
     plan.scenario && !context.lead && plan.phases.some((each) => each.kind === 'steps');
   const canSee = Boolean(command) || listAuditSteps(plan).length > 0;
   if (!canSee || !isJudged || !(isCause || kind === 'steps')) return;
-  const { Audit } = await import('../audit/audit.ts');
+  const { Audit } = await import('../judge/audit/audit.ts');
   const env = await run.sessions.provideEnvironment();
   run.audit ??= new Audit(
     { own: facts?.own ?? [], volatile: listVolatile(plan) },
@@ -108,7 +108,7 @@ async function reportOutages(run: RunState): Promise<void> {
   const hasChanged = interventions.some(({ step }) => step !== undefined);
   if (!command || !hasChanged || plan.scenario?.facts.outage !== undefined) return;
   const start = performance.now();
-  const { findOutages } = await import('../audit/served.ts');
+  const { findOutages } = await import('../judge/audit/served.ts');
   const recording = {
     command,
     env: await run.sessions.provideEnvironment(),

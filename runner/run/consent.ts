@@ -1,13 +1,14 @@
 // The one rule for whether a step may run where its plan would run it. A test may do anything, a target has a policy,
 // and the caller's own shell takes changes only with `local: true`. Commands ask beforehand, so that they can refuse a
 // whole page or ask a person, and `RunState` asks again before it executes any step.
-import { onlyReads } from '../check/changes/only-reads.ts';
+
 import { isTest, mayChange, type Plan, type PlannedTarget } from '../model/plan.ts';
 import { type AllowedClass, type PolicyDecision, policyOf, strictest } from '../model/policy.ts';
 import { routedSteps } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
 import { classOf, describeClass } from '../model/step-class.ts';
-import { listStepsAhead } from '../walk/steps-ahead.ts';
+import { onlyReads } from '../page/check/changes/only-reads.ts';
+import { listStepsAhead } from '../plan/walk/steps-ahead.ts';
 import type { StepTurn } from './step-controller.ts';
 import type { StepVisit } from './visit.ts';
 

@@ -1,20 +1,20 @@
 // Input and output of one run of one page.
 
-import type { RunFolder } from '../execute/run-folder.ts';
 import type { Masker } from '../mask/masker.ts';
 import type { Change } from '../model/change.ts';
 import type { RunEvent } from '../model/event.ts';
 import type { Plan, PlannedPhase } from '../model/plan.ts';
 import type { RecordedEnd } from '../model/recorded-end.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
-import type { Halt } from '../walk/draft.ts';
-import type { WalkEvent } from '../walk/machine.ts';
-import type { Program } from '../walk/program.ts';
-import type { Bindings, WalkState } from '../walk/state.ts';
+import type { Halt } from '../plan/walk/draft.ts';
+import type { WalkEvent } from '../plan/walk/machine.ts';
+import type { Program } from '../plan/walk/program.ts';
+import type { Bindings, WalkState } from '../plan/walk/state.ts';
+import type { RunFolder } from '../shell/run-folder.ts';
 import type { AfterStepHook } from './after-step.ts';
 import type { Recorder, StepController } from './step-controller.ts';
 import type { HeldBack } from './stop-rule.ts';
-import type { RunValues } from './values.ts';
+import type { RunValues } from './values/values.ts';
 import type { StepVisit } from './visit.ts';
 
 export interface GateVisit extends StepVisit {

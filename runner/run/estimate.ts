@@ -3,7 +3,7 @@ import { type Estimate, estimateFactor } from '../model/estimate.ts';
 import type { Plan } from '../model/plan.ts';
 import type { StepReport } from '../model/report.ts';
 import type { Outcome } from '../model/verdict.ts';
-import { parseDuration } from '../parse/duration.ts';
+import { parseDuration } from '../page/parse/duration.ts';
 
 /** Milliseconds to find the page, read its introduction and check the result. */
 const readingMs = 2 * 60_000;

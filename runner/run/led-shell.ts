@@ -1,24 +1,24 @@
 // The shell of a phase that a person or an assistant leads. It may end at any time, also between two steps, so its state
 // is noted after each step: a new shell gets that state, and the lead learns what could not be restored.
 
-import { bindText, readBindings } from '../execute/bindings.ts';
-import type { Session } from '../execute/session.ts';
+import type { PlannedPhase } from '../model/plan.ts';
+import type { Step } from '../model/runbook.ts';
+import type { ShellParts } from '../model/shell-parts.ts';
+import { assignedNames } from '../model/step-variables.ts';
+import type { Bindings } from '../plan/walk/state.ts';
+import { bindText, readBindings } from '../shell/bindings.ts';
+import type { Session } from '../shell/session.ts';
 import {
   differences,
   isExported,
   readState,
   restoreParts,
   type ShellState,
-} from '../execute/shell-state.ts';
-import type { PlannedPhase } from '../model/plan.ts';
-import type { Step } from '../model/runbook.ts';
-import type { ShellParts } from '../model/shell-parts.ts';
-import { assignedNames } from '../model/step-variables.ts';
-import type { Bindings } from '../walk/state.ts';
-import { NoShell } from './no-shell.ts';
+} from '../shell/shell-state.ts';
 import type { RunSessions } from './sessions.ts';
+import { NoShell } from './shells/no-shell.ts';
 import type { InspectOptions, RanStep, ShellLoss, ShellView } from './step-controller.ts';
-import type { RunValues } from './values.ts';
+import type { RunValues } from './values/values.ts';
 
 export interface LedShellOf {
   readonly phase: PlannedPhase;

@@ -2,9 +2,9 @@
 import type { PlannedPhase } from '../model/plan.ts';
 import type { StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
-import { listLostNames } from '../walk/lost-values.ts';
-import type { WalkEvent } from '../walk/machine.ts';
-import type { Bindings } from '../walk/state.ts';
+import { listLostNames } from '../plan/walk/lost-values.ts';
+import type { WalkEvent } from '../plan/walk/machine.ts';
+import type { Bindings } from '../plan/walk/state.ts';
 import type { RunState } from './run-state.ts';
 import { withSettledRow } from './settled-row.ts';
 import type { RanStep, RunStepOptions, StepController, StepTurn } from './step-controller.ts';

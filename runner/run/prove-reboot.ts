@@ -1,10 +1,11 @@
 // Runs the fixture's section *Reboot*, and checks that the page's changes have lasted.
-import type { Session } from '../execute/session.ts';
+
 import type { PlannedPhase } from '../model/plan.ts';
 import { changedHostsVariable } from '../model/scenario.ts';
+import type { Session } from '../shell/session.ts';
 import { reportCheck } from './audited.ts';
-import { NoShell } from './no-shell.ts';
 import type { RunState } from './run-state.ts';
+import { NoShell } from './shells/no-shell.ts';
 import { runUnattended } from './unattended.ts';
 
 export async function proveReboot(

@@ -1,13 +1,14 @@
 // Executes a step of a run that nobody leads, and hands it to the run's recorder if there is one.
-import type { Session } from '../execute/session.ts';
+
 import type { PlannedPhase } from '../model/plan.ts';
 import type { StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
-import { createWalkState } from '../walk/state.ts';
+import { createWalkState } from '../plan/walk/state.ts';
+import type { Session } from '../shell/session.ts';
 import { LedShell } from './led-shell.ts';
-import type { NoShell } from './no-shell.ts';
 import type { RunState } from './run-state.ts';
 import type { StepLimits } from './run-step.ts';
+import type { NoShell } from './shells/no-shell.ts';
 import type { StepVisit } from './visit.ts';
 import { createProgram } from './walk.ts';
 

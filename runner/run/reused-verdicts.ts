@@ -9,7 +9,7 @@ import { isAuditCheck } from './audited.ts';
 import { describeRun } from './describe-run.ts';
 import { estimateOfRun } from './estimate.ts';
 import { describeStep, reportRow } from './step-report.ts';
-import { RunValues } from './values.ts';
+import { RunValues } from './values/values.ts';
 
 export interface RunRecord {
   /** Returns the report of an earlier run that still holds, if the caller wants to reuse verdicts. */

@@ -1,27 +1,27 @@
 // Executes the plan of one runbook: fixture setup, steps, teardown, fixture teardown, and cleanup.
 
-import { endEscapedProcesses, noteBystanders } from '../execute/escaped-processes.ts';
-import { createRunFolder, isKept, type RunFolder, removeRunFolder } from '../execute/run-folder.ts';
+import { judgeFirstScreen } from '../judge/scenario/first-screen.ts';
 import { maskPlan, maskRunbookReport, maskValues } from '../mask/mask-report.ts';
 import { isTeardown, ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import { holdToRecord } from '../model/recorded-end.ts';
 import { findFirstCommand, type RunbookReport, type StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
 import { joinStreams } from '../model/screen-text.ts';
+import { endEscapedProcesses, noteBystanders } from '../shell/escaped-processes.ts';
+import { createRunFolder, isKept, type RunFolder, removeRunFolder } from '../shell/run-folder.ts';
 import { concludeAudit, describeBlindSpots, recordBefore, reportLeaks } from './audited.ts';
 import type { RunbookContext, RunbookResult } from './context.ts';
 import { describeRun } from './describe-run.ts';
 import { estimateOfRun } from './estimate.ts';
-import { judgeFirstScreen } from './first-screen.ts';
 import { runControlled } from './led.ts';
 import { LedShell } from './led-shell.ts';
 import { forEachUse } from './linked-teardown.ts';
-import { NoShell } from './no-shell.ts';
 import { appliesToEnd, conclude, concludeRun, isBad, reasonToSkip } from './outcome.ts';
 import { proveReboot } from './prove-reboot.ts';
 import { executeTeardown } from './recorded.ts';
 import { RunState } from './run-state.ts';
 import { type HandedValues, valuesForPage } from './scenario-values.ts';
+import { NoShell } from './shells/no-shell.ts';
 import type { RanStep, RunStepOptions, StepController } from './step-controller.ts';
 import { reasonNotToTearDown } from './teardown-guard.ts';
 import { timestamp } from './timestamp.ts';
@@ -153,7 +153,7 @@ class RunbookRun {
     const { plan, context, values, alert } = this.#state;
     const isTest = plan.target === undefined && plan.isLive !== true;
     if (context.tracing === undefined || !isTest || plan.proofs?.includes('again')) return;
-    const { Tracer } = await import('../record/tracer.ts');
+    const { Tracer } = await import('./trace/tracer.ts');
     const { names } = this.#handed;
     this.#state.tracer = new Tracer(
       { values: values.of(phase), alert, names: names.length > 0 ? names : undefined },

@@ -1,30 +1,30 @@
 // What one run of a plan has done so far, and the operations on single steps that all its phases share.
 
-import type { Audit } from '../audit/audit.ts';
-import type { Intervention } from '../audit/outage.ts';
-import type { RunFolder } from '../execute/run-folder.ts';
-import type { Session } from '../execute/session.ts';
+import type { Audit } from '../judge/audit/audit.ts';
+import type { Intervention } from '../judge/audit/outage.ts';
+import type { Briefing, Diagnosis } from '../judge/scenario/hand-over.ts';
 import { maskStepReport, maskValues } from '../mask/mask-report.ts';
 import { ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import type { HandOver, Omission, StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
 import { expandValues } from '../model/scenario.ts';
-import type { Tracer } from '../record/tracer.ts';
-import type { Halt } from '../walk/draft.ts';
+import type { Halt } from '../plan/walk/draft.ts';
+import type { RunFolder } from '../shell/run-folder.ts';
+import type { Session } from '../shell/session.ts';
 import { AuditSteps } from './audit-steps.ts';
-import { BackgroundJobs } from './background-jobs.ts';
 import { findObjection } from './consent.ts';
 import type { RunbookContext } from './context.ts';
-import type { Briefing, Diagnosis } from './hand-over.ts';
-import { NoShell } from './no-shell.ts';
 import { type Evidence, runInShell, type StepLimits } from './run-step.ts';
 import { RunSessions } from './sessions.ts';
+import { BackgroundJobs } from './shells/background-jobs.ts';
+import { NoShell } from './shells/no-shell.ts';
 import type { RanStep } from './step-controller.ts';
 import { reportFailedJob, reportNotRun } from './step-report.ts';
 import type { HeldBack, StepEnd } from './stop-rule.ts';
 import { wallClockMs } from './timestamp.ts';
+import type { Tracer } from './trace/tracer.ts';
 import { UndoEnvironments } from './undo-environment.ts';
-import { RunValues } from './values.ts';
+import { RunValues } from './values/values.ts';
 import type { StepVisit } from './visit.ts';
 
 /** Why the page's steps have ended early, although none of them has failed. */

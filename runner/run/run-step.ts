@@ -1,25 +1,25 @@
 // Runs one step of a plan in its shell, and takes what it has captured or set into the run.
 
-import type { RunbookLimit } from '../execute/attempt-limit.ts';
-import { executeStep } from '../execute/execute-step.ts';
-import { readVariables } from '../execute/kept-variables.ts';
-import { quoteForBash } from '../execute/quote.ts';
-import type { Session } from '../execute/session.ts';
 import { withheldReason } from '../mask/unknown-secret.ts';
 import { chooseClient } from '../model/clients.ts';
 import { isTeardown, ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import { isReservedVariable } from '../model/reserved-variables.ts';
 import type { Step } from '../model/runbook.ts';
 import { assignedNames } from '../model/step-variables.ts';
-import type { Tracer } from '../record/tracer.ts';
+import type { RunbookLimit } from '../shell/attempt-limit.ts';
+import { executeStep } from '../shell/execute-step.ts';
+import { readVariables } from '../shell/kept-variables.ts';
+import { quoteForBash } from '../shell/quote.ts';
+import type { Session } from '../shell/session.ts';
 import { LastAttempts, type StepResult } from './after-step.ts';
-import type { BackgroundJobs } from './background-jobs.ts';
-import { refuseCallersSsh } from './callers-ssh.ts';
 import type { RunbookContext } from './context.ts';
+import type { BackgroundJobs } from './shells/background-jobs.ts';
+import { refuseCallersSsh } from './shells/callers-ssh.ts';
 import type { RanStep } from './step-controller.ts';
 import { joinRawStreams, reportAttempt, reportExample, reportExecution } from './step-report.ts';
 import type { StepEnd } from './stop-rule.ts';
-import type { RunValues } from './values.ts';
+import type { Tracer } from './trace/tracer.ts';
+import type { RunValues } from './values/values.ts';
 
 export interface RunParts {
   readonly plan: Plan;

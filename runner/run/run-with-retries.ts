@@ -11,7 +11,7 @@ import { describeRun } from './describe-run.ts';
 import { runPlan } from './run-plan.ts';
 import { reportNotRun } from './step-report.ts';
 import { timestamp } from './timestamp.ts';
-import { RunValues } from './values.ts';
+import { RunValues } from './values/values.ts';
 
 /** `retries`: maximum number of additional runs. */
 export async function runWithRetries(

@@ -1,7 +1,6 @@
 // Runs plans, in parallel if requested, and emits their events one runbook after the other.
 
 import { availableParallelism } from 'node:os';
-import { removeStaleRuns } from '../execute/run-folder.ts';
 import type { RunEvent } from '../model/event.ts';
 import type { Plan } from '../model/plan.ts';
 import type { RecordedEnd } from '../model/recorded-end.ts';
@@ -11,17 +10,18 @@ import {
   type RunbookReport,
   type RunReport,
 } from '../model/report.ts';
+import { removeStaleRuns } from '../shell/run-folder.ts';
 import type { AfterStepHook } from './after-step.ts';
 import type { PhaseHook, PlanRunner, RunbookContext, StepGate, TeardownHook } from './context.ts';
-import { createEventQueue } from './event-queue.ts';
-import { expectedDuration } from './expected-duration.ts';
-import { lookAtProcessors } from './host-pressure.ts';
-import { createOrderedEmitter, runConcurrently } from './ordered-events.ts';
-import { RunProgress } from './progress.ts';
 import { pauseForQuestions } from './question-pause.ts';
 import { type RunRecord, reuseVerdict } from './reused-verdicts.ts';
 import { isBad, reportPlanNotRun, runWithRetries } from './run-with-retries.ts';
-import { createThrottle } from './throttle.ts';
+import { createEventQueue } from './schedule/event-queue.ts';
+import { expectedDuration } from './schedule/expected-duration.ts';
+import { lookAtProcessors } from './schedule/host-pressure.ts';
+import { createOrderedEmitter, runConcurrently } from './schedule/ordered-events.ts';
+import { RunProgress } from './schedule/progress.ts';
+import { createThrottle } from './schedule/throttle.ts';
 import { timestamp } from './timestamp.ts';
 import { countSkipReasons, countTotals } from './totals.ts';
 import { toProve, unproved } from './unproved.ts';

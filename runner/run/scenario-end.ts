@@ -1,7 +1,8 @@
 // Which of the five ends the run of a scenario has reached, and whether the scenario accepts it.
+
+import { type Briefing, type Diagnosis, findVagueness } from '../judge/scenario/hand-over.ts';
 import type { RunEnd, StepReport } from '../model/report.ts';
 import type { ScenarioFacts } from '../model/runbook.ts';
-import { type Briefing, type Diagnosis, findVagueness } from './hand-over.ts';
 import type { Ending } from './run-state.ts';
 
 export interface ScenarioRun {

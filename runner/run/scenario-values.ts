@@ -1,11 +1,11 @@
 // Hands the page what its operator would have: the labels of the alert, and the parameters of planned work.
 
-import { readVariables } from '../execute/kept-variables.ts';
-import type { Session } from '../execute/session.ts';
 import type { Plan, PlannedScenario } from '../model/plan.ts';
 import { expandValues, referencedNames } from '../model/scenario.ts';
 import { selectAlertValues, settleParameters } from '../plan/parameters.ts';
-import { NoShell } from './no-shell.ts';
+import { readVariables } from '../shell/kept-variables.ts';
+import type { Session } from '../shell/session.ts';
+import { NoShell } from './shells/no-shell.ts';
 
 type Values = Readonly<Record<string, string>>;
 

@@ -2,16 +2,16 @@
 
 import { mkdirSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { assignText } from '../execute/prelude.ts';
-import { keepRunFolder, NoTemporaryFolder, type RunFolder } from '../execute/run-folder.ts';
-import type { Session } from '../execute/session.ts';
 import { isTeardown, type Plan, type PlannedPhase } from '../model/plan.ts';
-import type { BackgroundJobs } from './background-jobs.ts';
+import { assignText } from '../shell/prelude.ts';
+import { keepRunFolder, NoTemporaryFolder, type RunFolder } from '../shell/run-folder.ts';
+import type { Session } from '../shell/session.ts';
 import type { RunbookContext } from './context.ts';
-import { provideEnvironment } from './environment.ts';
-import { NoShell } from './no-shell.ts';
-import { openSession, placeOf } from './open-session.ts';
-import type { RunValues } from './values.ts';
+import type { BackgroundJobs } from './shells/background-jobs.ts';
+import { provideEnvironment } from './shells/environment.ts';
+import { NoShell } from './shells/no-shell.ts';
+import { openSession, placeOf } from './shells/open-session.ts';
+import type { RunValues } from './values/values.ts';
 
 export type SessionsOf = {
   readonly plan: Plan;

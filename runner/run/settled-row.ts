@@ -1,4 +1,4 @@
-import { settleRow } from '../walk/futility.ts';
+import { settleRow } from '../plan/walk/futility.ts';
 import type { RanStep } from './step-controller.ts';
 import { reportRow } from './step-report.ts';
 import type { StepVisit } from './visit.ts';

@@ -3,7 +3,7 @@
 import type { Masker } from '../mask/masker.ts';
 import type { StepReport } from '../model/report.ts';
 import type { ShellParts } from '../model/shell-parts.ts';
-import type { Bindings } from '../walk/state.ts';
+import type { Bindings } from '../plan/walk/state.ts';
 import type { StepVisit } from './visit.ts';
 
 export interface RunStepOptions {

@@ -1,7 +1,5 @@
 // Creates the report of one step.
 
-import type { BackgroundFailure } from '../execute/background.ts';
-import type { StepExecution } from '../execute/step-execution.ts';
 import { decode, printableStart } from '../judge/printable.ts';
 import { maskStepReport, maskValues } from '../mask/mask-report.ts';
 import type { Masker } from '../mask/masker.ts';
@@ -14,8 +12,10 @@ import type { Step } from '../model/runbook.ts';
 import { joinStreams } from '../model/screen-text.ts';
 import { namesNeededBy } from '../model/step-variables.ts';
 import type { Mismatch, Outcome } from '../model/verdict.ts';
-import type { RunningJob } from './background-jobs.ts';
-import type { RunValues } from './values.ts';
+import type { BackgroundFailure } from '../shell/background.ts';
+import type { StepExecution } from '../shell/step-execution.ts';
+import type { RunningJob } from './shells/background-jobs.ts';
+import type { RunValues } from './values/values.ts';
 
 /** Limit per stream in bytes: enough to understand a failure, and small enough for a web page. */
 const reportedBytesMax = 64 * 1024;

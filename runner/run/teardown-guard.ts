@@ -1,11 +1,12 @@
 // On a live system, Teardown cleans up only what this run has made.
-import type { KeptVariables } from '../execute/kept-variables.ts';
+
 import type { Plan } from '../model/plan.ts';
 import type { StepReport } from '../model/report.ts';
 import { routedSteps } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
 import { namesSetBy, variablesUsedBy } from '../model/step-variables.ts';
 import { listRequiredNames } from '../model/used-names.ts';
+import type { KeptVariables } from '../shell/kept-variables.ts';
 
 export interface SoFar {
   readonly reports: readonly StepReport[];

@@ -1,24 +1,24 @@
 // Runs the steps of a phase without a person: until one does not pass, or a person is needed.
 
-import { bindText, readBindings } from '../execute/bindings.ts';
-import type { Session } from '../execute/session.ts';
+import { noteOutput } from '../judge/scenario/hand-over.ts';
 import { describeCaveat } from '../model/change.ts';
 import { mayChange, type PlannedPhase } from '../model/plan.ts';
 import { findFirstCommand } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
 import { classOf } from '../model/step-class.ts';
 import { usedNames } from '../model/used-names.ts';
-import type { StepResult } from '../walk/machine.ts';
-import type { Bindings } from '../walk/state.ts';
+import type { StepResult } from '../plan/walk/machine.ts';
+import type { Bindings } from '../plan/walk/state.ts';
+import { bindText, readBindings } from '../shell/bindings.ts';
+import type { Session } from '../shell/session.ts';
 import { judgeRequest, readInstruction, readPhrases } from './asked-by-hand.ts';
 import { auditStep } from './audited.ts';
-import { noteOutput } from './hand-over.ts';
-import { NoShell } from './no-shell.ts';
 import { proveUndo, shouldInterrupt } from './proofs.ts';
 import { executeRecorded } from './recorded.ts';
 import type { RunState } from './run-state.ts';
 import type { StepLimits } from './run-step.ts';
 import { withSettledRow } from './settled-row.ts';
+import { NoShell } from './shells/no-shell.ts';
 import { type StepEnd, StopRule } from './stop-rule.ts';
 import type { StepVisit } from './visit.ts';
 import { walk } from './walk.ts';

@@ -1,14 +1,15 @@
 // Gives an undo the environment that its change left. Programs such as `aws` and `psql` read their target from it, and
 // a step may have set it by means that its text does not show, such as `source`.
-import type { Session } from '../execute/session.ts';
+
+import type { Change } from '../model/change.ts';
+import type { Session } from '../shell/session.ts';
 import {
   differences,
   isExported,
   readState,
   restoreParts,
   type ShellState,
-} from '../execute/shell-state.ts';
-import type { Change } from '../model/change.ts';
+} from '../shell/shell-state.ts';
 import type { StepVisit } from './visit.ts';
 
 export class UndoEnvironments {

@@ -1,7 +1,7 @@
 import type { PlannedPhase } from '../model/plan.ts';
-import type { Position } from '../walk/position.ts';
-import type { Program } from '../walk/program.ts';
-import type { WalkState } from '../walk/state.ts';
+import type { Position } from '../plan/walk/position.ts';
+import type { Program } from '../plan/walk/program.ts';
+import type { WalkState } from '../plan/walk/state.ts';
 
 /** A step that a run has reached. */
 export interface StepVisit extends Position {

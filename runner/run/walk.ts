@@ -1,9 +1,9 @@
-// Drives the state machine of `walk/` through the steps of a phase, and carries out its effects.
+// Drives the state machine of `plan/walk/` through the steps of a phase, and carries out its effects.
 import type { Plan, PlannedPhase } from '../model/plan.ts';
-import { advanceWalk, type WalkEvent } from '../walk/machine.ts';
-import { findPosition, type Position } from '../walk/position.ts';
-import { Program } from '../walk/program.ts';
-import { type Bindings, createWalkState } from '../walk/state.ts';
+import { advanceWalk, type WalkEvent } from '../plan/walk/machine.ts';
+import { findPosition, type Position } from '../plan/walk/position.ts';
+import { Program } from '../plan/walk/program.ts';
+import { type Bindings, createWalkState } from '../plan/walk/state.ts';
 import type { RunState } from './run-state.ts';
 import type { StepVisit } from './visit.ts';
 

@@ -1,6 +1,6 @@
 // Not a library: those for atomic writes ignore a short write, so a full disk would replace the file with a part.
 import { chmodSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { randomWord } from '../execute/random-word.ts';
+import { randomWord } from './random-word.ts';
 import { giveToCaller } from './sudo-owner.ts';
 
 /** A reader sees the old text or the new one, even after a crash. Under sudo, a file of root's stays root's. */

@@ -2,7 +2,7 @@
 import { closeSync, openSync, realpathSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { HostTrouble, UserError } from '../errors.ts';
-import { randomWord } from '../execute/random-word.ts';
+import { randomWord } from './random-word.ts';
 import { replaceFile } from './replace-file.ts';
 import { createOutputFolder } from './state-folder.ts';
 

@@ -5,19 +5,21 @@ const folder = (name) => `^${name}/`;
 /** All modules of a folder except its entry point. */
 const behind = (name, entry) => ({ path: folder(name), pathNot: `^${entry}$` });
 
+/** The phases of `runner/`, which share only `model/` and the two files below. */
 const phases = [
-  'parse',
-  'check',
+  'page/parse',
+  'page/check',
   'plan',
-  'walk',
-  'execute',
+  'plan/walk',
+  'shell',
   'judge',
-  'report',
   'mask',
-  'present',
-  'commands/update/rewrite',
-  'commands/vacuity/examine',
+  'results/report',
+  'incident/screens',
+  'cli/commands/update/rewrite',
+  'cli/commands/vacuity/examine',
 ];
+const sharedByPhases = 'model/|mask/secrets\\.ts$|system/random-word\\.ts$';
 const tools = [
   '@20minutes/s3rver',
   '@axe-core/playwright',
@@ -61,8 +63,21 @@ const opsLayers = [
   'cli',
 ];
 
-/** The folders of `runner/` that deal with files and terminals, from the top. Each may import those that follow it. */
-const runnerLayers = ['cli', 'commands', 'diagnose', 'session', 'project', 'system'];
+/** The folders of `runner/`, from the top. Each may import those that follow it. */
+const runnerLayers = [
+  'cli',
+  'incident',
+  'project',
+  'results',
+  'run',
+  'judge',
+  'shell',
+  'plan',
+  'page',
+  'mask',
+  'system',
+  'model',
+];
 
 export default {
   forbidden: [
@@ -170,10 +185,10 @@ export default {
     {
       name: 'runner-has-one-entry-point',
       comment:
-        'Outside runner/, only runner/index.ts may be imported, runner/mask/secrets.ts by host/, and runner/browser.ts or runner/incident/index.ts in a browser. Export from there, or use the CLI.',
+        'Outside runner/, only runner/index.ts may be imported, runner/mask/secrets.ts by host/, and runner/browser.ts or runner/incident/log/index.ts in a browser. Export from there, or use the CLI.',
       severity: 'error',
       from: { pathNot: '^(runner|test)/|^runbook\\.config\\.ts$' },
-      to: behind('runner', 'runner/(index|browser|incident/index|mask/secrets)\\.ts'),
+      to: behind('runner', 'runner/(index|browser|incident/log/index|mask/secrets)\\.ts'),
     },
     {
       name: 'site-uses-the-runner-entry-point-only',
@@ -226,22 +241,19 @@ export default {
       to: { path: `^runner/(${runnerLayers.slice(0, index + 1).join('|')})/` },
     })),
     {
-      name: 'runner-core-imports-no-command',
+      name: 'runner-replay-runs-in-a-browser',
       comment:
-        'What runs and judges pages must not depend on the command line. Move the shared code to runner/model/, or pass it in.',
+        'Browsers load runner/incident/log/, so it imports only the pure phases. Pass the rest in from incident/live/.',
       severity: 'error',
-      from: { path: '^runner/[^/]+/', pathNot: `^runner/(${runnerLayers.join('|')})/` },
-      to: {
-        path: '^runner/(cli|commands|diagnose|session|project)/',
-        dependencyTypesNot: ['type-only'],
-      },
+      from: { path: folder('runner/incident/log') },
+      to: { path: '^runner/', pathNot: '^runner/(incident/log|judge|plan|page/check|mask|model)/' },
     },
     ...phases.map((phase) => ({
       name: `runner-phase-${phase.replaceAll('/', '-')}-stands-alone`,
-      comment: `runner/${phase}/ imports model/, mask/secrets.ts and itself only. Pass the other phase's result in as data, and let run/ or the command connect the two.`,
+      comment: `runner/${phase}/ imports no other phase. Pass the other phase's result in as data, and let run/ or the command connect the two.`,
       severity: 'error',
       from: { path: `^runner/${phase}/` },
-      to: { path: '^runner/', pathNot: `^runner/((model|${phase})/|mask/secrets\\.ts$)` },
+      to: { path: '^runner/', pathNot: `^runner/(${phase}/|${sharedByPhases})` },
     })),
     {
       name: 'runner-model-imports-nothing',

@@ -2,7 +2,7 @@
 import { defineConfig } from 'vitest/config';
 import { procedureRules } from '../test/mutation-areas.ts';
 
-const runner = '{parse,check,plan,judge,report,mask,model}';
+const runner = '{page,plan,judge,results/report,mask,model}';
 const cluster = '{model,swim,placement,replication,wal,store,gossip,backup,security}';
 const host = '{compare,model,network,findings,evidence}';
 
@@ -13,8 +13,6 @@ export default defineConfig({
     include: [
       `test/runner/${runner}/**/*.test.ts`,
       'test/runner/samples.test.ts',
-      // They test the routes and undos of `plan/` and `parse/`.
-      'test/runner/walk/*.test.ts',
       `test/cluster/${cluster}/**/*.test.ts`,
       'test/host/**/*.test.ts',
       // They test the rules in `host/findings/` and `host/evidence/`.

@@ -23,8 +23,8 @@ export const mutationAreas: Readonly<Record<string, MutationArea>> = {
     minimumPercent: 95,
   },
   walk: {
-    sources: ['runner/walk/*.ts', 'runner/plan/route.ts'],
-    tests: ['test/runner/walk/*.test.ts'],
+    sources: ['runner/plan/walk/*.ts', 'runner/plan/route.ts'],
+    tests: ['test/runner/plan/walk/*.test.ts'],
     minimumPercent: 85,
   },
   masking: {

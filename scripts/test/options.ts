@@ -36,7 +36,7 @@ For test:full:
 
 Examples:
   npm test -- pages
-  npm test -- runner/parse
+  npm test -- runner/page/parse
   npm run test:full -- --part scenarios node-down
 `;
 

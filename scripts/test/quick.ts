@@ -10,9 +10,9 @@ export const slowUnitTests = [
   'test/cluster/swim/simulation-{anything,faults}.test.ts',
   'test/ops/load/{open-loop,write-once}.test.ts',
   'test/repo/{corrections,needs,openapi,package,rooms}.test.ts',
-  'test/runner/commands/update/properties.test.ts',
+  'test/runner/cli/commands/update/properties.test.ts',
   'test/runner/judge/{jq,properties}.test.ts',
-  'test/runner/parse/{any-input,damaged-pages}.test.ts',
+  'test/runner/page/parse/{any-input,damaged-pages}.test.ts',
   'test/scripts/test-commands.test.ts',
 ];
 
@@ -20,7 +20,7 @@ export const quickTests = [
   'test/content/one-scenario.process.test.ts',
   'test/promises/{failures,isolation,record,secrets}.process.test.ts',
   'test/runner/cli/{decisions,false-green,live-policy,run-command}.process.test.ts',
-  'test/runner/commands/{guide/guide-transcript,mcp/decisions}.process.test.ts',
+  'test/runner/cli/commands/{guide/guide-transcript,mcp/decisions}.process.test.ts',
   'test/runner/run/secrets.process.test.ts',
   'test/cluster/node/failover.process.test.ts',
   'test/ops/cli.process.test.ts',

@@ -1,6 +1,11 @@
 // Completes the HTML of a runbook with what can change without its text, because the rendered Markdown is cached between
 // builds: verdicts, examples, and the rows of a shared table.
-import { allSteps, type DecisionRow, SiteLibrary, targetOf } from '../../runner/incident/index.ts';
+import {
+  allSteps,
+  type DecisionRow,
+  SiteLibrary,
+  targetOf,
+} from '../../runner/incident/log/index.ts';
 import type { Wording } from '../labels/translate.ts';
 import type { Example } from '../output/example.ts';
 import { showSharedRows } from '../output/shared-rows.ts';

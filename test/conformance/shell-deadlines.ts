@@ -1,8 +1,8 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are bash, where ${…} is an expansion
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { endEscapedProcesses } from '../../runner/execute/escaped-processes.ts';
-import { pollUntil } from '../../runner/execute/poll.ts';
+import { endEscapedProcesses } from '../../runner/shell/escaped-processes.ts';
+import { pollUntil } from '../../runner/shell/poll.ts';
 import { expectGone, isRunning, isWritten, readPid } from '../support/processes.ts';
 import type { ShellBench } from '../support/shell.ts';
 

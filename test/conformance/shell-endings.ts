@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are bash, where ${…} is an expansion
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { pollUntil } from '../../runner/execute/poll.ts';
+import { pollUntil } from '../../runner/shell/poll.ts';
 import { isRunning, isWritten } from '../support/processes.ts';
 import type { ShellBench } from '../support/shell.ts';
 

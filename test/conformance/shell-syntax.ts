@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findSyntaxProblem } from '../../runner/execute/shell-syntax.ts';
+import { findSyntaxProblem } from '../../runner/shell/shell-syntax.ts';
 import type { ShellBench } from '../support/shell.ts';
 
 export function testShellSyntax({ openShell, runSteps }: ShellBench): void {

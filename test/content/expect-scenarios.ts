@@ -8,7 +8,7 @@ import { expect } from 'vitest';
 import { readRecord } from '../../ops/testbed/state/record.ts';
 import { type RunbookReport, type RunReport, runReportSchema } from '../../runner/index.ts';
 import { findFailedGuard } from '../../runner/model/report.ts';
-import { formatTrouble } from '../../runner/report/step-trouble.ts';
+import { formatTrouble } from '../../runner/results/report/step-trouble.ts';
 import { hostsOf, type Mode, root } from '../ops/support/ops.ts';
 import { processesWith } from '../support/find-processes.ts';
 import { firstSeed } from '../support/seeds.ts';

@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { jqProblem } from '../../runner/judge/jq/jq.ts';
 import type { RunReport } from '../../runner/model/report.ts';
-import { parseRunbook } from '../../runner/parse/parse-runbook.ts';
+import { parseRunbook } from '../../runner/page/parse/parse-runbook.ts';
 import { planRuns } from '../../runner/plan/plan-run.ts';
-import { formatDiagnostic } from '../../runner/report/code-frame.ts';
+import { formatDiagnostic } from '../../runner/results/report/code-frame.ts';
 import { runPlans } from '../support/run-plan.ts';
 
 const folder = join(import.meta.dirname, '../../content/guides');

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { scenarioSteps } from '../../runner/model/scenario.ts';
-import { parseRunbook } from '../../runner/parse/parse-runbook.ts';
+import { parseRunbook } from '../../runner/page/parse/parse-runbook.ts';
 
 test.for(['content', 'examples/etcd/src/content'])(
   'every stand-in in %s says what the person must have been asked',

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { parseRunbook } from '../../runner/parse/parse-runbook.ts';
+import { parseRunbook } from '../../runner/page/parse/parse-runbook.ts';
 import { noTemplate, readIfThere, runCli } from '../runner/cli/run-cli.ts';
 import { scratchFolder } from '../support/scratch.ts';
 

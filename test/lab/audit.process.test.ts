@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { compareRecords, formatDiff, recordSchema } from '../../runner/audit/record.ts';
+import { compareRecords, formatDiff, recordSchema } from '../../runner/judge/audit/record.ts';
 import { needsMachines } from '../ops/support/machines.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { lab } from './lab.ts';

@@ -1,7 +1,7 @@
 // A step passes only if nothing in it has failed. `SEED=7` draws another page, and other commands that fail.
 import { describe, expect, test } from 'vitest';
 import { createSeededRandom, randomInteger } from '../../cluster/io/random.ts';
-import { reporters } from '../../runner/report/reporters.ts';
+import { reporters } from '../../runner/results/report/reporters.ts';
 import { readIfThere, runCli } from '../runner/cli/run-cli.ts';
 import { firstSeed } from '../support/seeds.ts';
 import {

@@ -6,12 +6,12 @@ import { execa } from 'execa';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { createProgram } from '../../runner/cli/program.ts';
 import type { Io } from '../../runner/system/io.ts';
+import { journalPath } from '../runner/cli/commands/guide/guide-page.ts';
+import { approve, connect } from '../runner/cli/commands/mcp/assistant.ts';
 import { check, effect, fence, livePage } from '../runner/cli/live-page.ts';
 import { cliEnvironment, main, node, page, runCli, startCli } from '../runner/cli/run-cli.ts';
-import { journalPath } from '../runner/commands/guide/guide-page.ts';
-import { approve, connect } from '../runner/commands/mcp/assistant.ts';
 import { inFolder } from '../runner/consent/person.ts';
-import { table } from '../runner/walk/walk-pages.ts';
+import { table } from '../runner/plan/walk/walk-pages.ts';
 import { patience, startChat } from '../support/chat.ts';
 import { startSshServer } from '../support/ssh-server.ts';
 

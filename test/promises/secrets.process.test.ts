@@ -1,6 +1,6 @@
 // Output is masked once, and published only on request. `SEED=7` plants other secrets.
 import { expect, test } from 'vitest';
-import { reporters } from '../../runner/report/reporters.ts';
+import { reporters } from '../../runner/results/report/reporters.ts';
 import { runCli } from '../runner/cli/run-cli.ts';
 import { needsPrograms } from '../support/needs.ts';
 import { firstSeed } from '../support/seeds.ts';

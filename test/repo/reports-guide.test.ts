@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { parseReporter, reporterNames } from '../../runner/project/results/reporter-option.ts';
+import { parseReporter, reporterNames } from '../../runner/results/files/reporter-option.ts';
 
 const readGuide = (name: string): string =>
   readFileSync(resolve(import.meta.dirname, `../../content/guides/${name}.md`), 'utf8');

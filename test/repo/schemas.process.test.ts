@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { schemaFiles } from '../../scripts/generate/schemas.ts';
 import { noTemplate, page, runCli } from '../runner/cli/run-cli.ts';
-import { report } from '../runner/report/sample-report.ts';
+import { report } from '../runner/results/report/sample-report.ts';
 import { scratchFolder } from '../support/scratch.ts';
 
 function published(name: string): z.ZodType {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { findReviewProblem } from '../../runner/model/review.ts';
-import { runbookFactsSchema } from '../../runner/parse/front-matter.ts';
+import { runbookFactsSchema } from '../../runner/page/parse/front-matter.ts';
 
 const now = Date.parse('2026-11-30T23:00:00Z');
 

@@ -1,7 +1,7 @@
 // What the record keeps of a run that has also proved its undos and a reboot.
 import { expect, test } from 'vitest';
 import type { RunbookReport, StepReport } from '../../runner/index.ts';
-import { removeProofs } from '../../runner/record/without-proofs.ts';
+import { removeProofs } from '../../runner/results/record/without-proofs.ts';
 
 function createStep(id: string, phase: StepReport['phase'], file: string, line = 1): StepReport {
   const judged = { assertions: 1, mismatches: [], attempts: [] };

@@ -3,7 +3,10 @@
 import { execa } from 'execa';
 import { beforeAll, expect } from 'vitest';
 import { whyNoContainers } from '../../lab/index.ts';
-import { type VacuityControl, vacuityDocumentSchema } from '../../runner/report/vacuity-schema.ts';
+import {
+  type VacuityControl,
+  vacuityDocumentSchema,
+} from '../../runner/results/report/vacuity-schema.ts';
 import { needs } from '../support/needs.ts';
 import { firstSeed } from '../support/seeds.ts';
 import { chosen, testEachScenario } from './chosen.ts';

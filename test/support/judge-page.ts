@@ -3,7 +3,7 @@ import { judgeStep } from '../../runner/judge/judge-step.ts';
 import type { Ending, Observation } from '../../runner/model/observation.ts';
 import type { Step } from '../../runner/model/runbook.ts';
 import type { Verdict } from '../../runner/model/verdict.ts';
-import { parseRunbook } from '../../runner/parse/parse-runbook.ts';
+import { parseRunbook } from '../../runner/page/parse/parse-runbook.ts';
 
 const frontMatter =
   '---\ntitle: T\nrunbook: { risk: low, duration: 1m, prerequisites: [], rollback: None. }\n---\n';

@@ -2,7 +2,7 @@
 import { chownSync, existsSync, globSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { pollUntil } from '../../runner/execute/poll.ts';
+import { pollUntil } from '../../runner/shell/poll.ts';
 import { needs } from './needs.ts';
 
 const programs = globSync('/usr/lib/postgresql/*/bin')

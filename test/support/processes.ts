@@ -1,8 +1,8 @@
 // What a test may ask about processes that it started itself.
 import { readFileSync, statSync } from 'node:fs';
 import { expect } from 'vitest';
-import { pollUntil } from '../../runner/execute/poll.ts';
-import { readProcess } from '../../runner/execute/process-table.ts';
+import { pollUntil } from '../../runner/shell/poll.ts';
+import { readProcess } from '../../runner/shell/process-table.ts';
 
 /** A zombie counts as gone: collecting it is its parent's business. */
 export function isRunning(pid: number): boolean {

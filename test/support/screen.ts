@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { quoteForBash } from '../../runner/execute/quote.ts';
+import { quoteForBash } from '../../runner/shell/quote.ts';
 import { waitUntil } from '../../scripts/processes/wait-until.ts';
 import { requirePrograms } from './needs.ts';
 

@@ -3,11 +3,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { RemoteSession } from '../../runner/execute/remote-session.ts';
-import type { Attempt, Session } from '../../runner/execute/session.ts';
-import type { ShellOptions } from '../../runner/execute/shell-process.ts';
-import { ShellSession } from '../../runner/execute/shell-session.ts';
 import type { Observation } from '../../runner/model/observation.ts';
+import { RemoteSession } from '../../runner/shell/remote-session.ts';
+import type { Attempt, Session } from '../../runner/shell/session.ts';
+import type { ShellOptions } from '../../runner/shell/shell-process.ts';
+import { ShellSession } from '../../runner/shell/shell-session.ts';
 import { currentEnvironment } from './current-environment.ts';
 
 /** Nothing in these tests takes a tenth of it; a hang becomes a `deadline` where `completed` was expected. */

@@ -1,7 +1,7 @@
 // A program on a real terminal: `script` (util-linux) gives it one, and passes on what is typed and printed.
 import { spawn } from 'node:child_process';
 import { onTestFinished } from 'vitest';
-import { quoteForBash } from '../../runner/execute/quote.ts';
+import { quoteForBash } from '../../runner/shell/quote.ts';
 import { waitUntil } from '../../scripts/processes/wait-until.ts';
 import { requirePrograms } from './needs.ts';
 

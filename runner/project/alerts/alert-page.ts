@@ -2,17 +2,17 @@
 
 import { existsSync } from 'node:fs';
 import { basename, extname, relative, resolve } from 'node:path';
-import { nameKey, pageName } from '../../alerts/alert-name.ts';
 import { UserError } from '../../errors.ts';
 import { closestWord } from '../../model/closest-word.ts';
 import { readLabel } from '../../model/parameter.ts';
 import type { Runbook } from '../../model/runbook.ts';
-import { alertSlug } from '../../parse/alert-slug.ts';
-import { safeLine } from '../../report/safe-lines.ts';
+import { alertSlug } from '../../page/parse/alert-slug.ts';
+import { safeLine } from '../../results/report/safe-lines.ts';
 import type { Io } from '../../system/io.ts';
 import { loadConfig } from '../config/config.ts';
 import { type OpenedPages, openPages, type PageOptions } from '../pages/open-pages.ts';
 import { readAlerts } from './alert-labels.ts';
+import { nameKey, pageName } from './alert-name.ts';
 
 export interface FoundPage {
   readonly path: string;

@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { globSync } from 'glob';
-import { type AlertRule, parseRuleFile, type RuleFile } from '../../alerts/rule-file.ts';
-import type { Violation } from '../../check/rule.ts';
 import { UserError } from '../../errors.ts';
+import type { Violation } from '../../page/check/rule.ts';
 import { decodeUtf8 } from '../../system/utf-8.ts';
 import type { RunbookConfig } from '../config/runbook-config.ts';
+import { type AlertRule, parseRuleFile, type RuleFile } from './rule-file.ts';
 
 type Alerts = RunbookConfig['alerts'];
 

@@ -1,17 +1,17 @@
 // Finds the links of alerts that lead nowhere on a Starlight site, without being told the site's address.
 
-import { AlertLinks } from '../../alerts/alert-links.ts';
-import type { SitePage } from '../../alerts/generators.ts';
-import type { LocatedRule } from '../../alerts/rule-file.ts';
-import type { Violation } from '../../check/rule.ts';
-import { toDiagnostics } from '../../check/to-diagnostics.ts';
 import type { Diagnostic } from '../../model/diagnostic.ts';
 import { findRoute, removeBase, type SiteLayout } from '../../model/site.ts';
+import type { Violation } from '../../page/check/rule.ts';
+import { toDiagnostics } from '../../page/check/to-diagnostics.ts';
 import { pagePath } from '../../plan/site-paths.ts';
-import { SiteMap } from '../../site/site-map.ts';
 import type { LoadedConfig } from '../config/config.ts';
 import { publishedPages } from '../pages/published-pages.ts';
+import { SiteMap } from '../site/site-map.ts';
+import { AlertLinks } from './alert-links.ts';
 import { isSilenced, listAlertNames, readRuleFiles } from './alert-rules.ts';
+import type { SitePage } from './generators.ts';
+import type { LocatedRule } from './rule-file.ts';
 
 export interface CheckedRules {
   /** It is absolute. */

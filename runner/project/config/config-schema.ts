@@ -1,14 +1,14 @@
 // The schema of `export const config` in a config file. Loaded only if there is one.
 
 import * as z from 'zod';
-import { checkCodes } from '../../check/codes.ts';
 import { holdsSecret } from '../../mask/secrets.ts';
 import { builtInClients } from '../../model/clients.ts';
 import { oneOf } from '../../model/one-of.ts';
 import { requirableKeys } from '../../model/review.ts';
 import { pluginRoutes } from '../../model/site.ts';
-import { parseDuration } from '../../parse/duration.ts';
-import { isFreeName } from '../../parse/step-block.ts';
+import { checkCodes } from '../../page/check/codes.ts';
+import { parseDuration } from '../../page/parse/duration.ts';
+import { isFreeName } from '../../page/parse/step-block.ts';
 import { formats } from '../../system/chat/chats.ts';
 import type { RunbookConfig } from './runbook-config.ts';
 

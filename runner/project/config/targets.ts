@@ -1,9 +1,9 @@
 // `--target NAME`: resolves a target from the config.
 import { UserError } from '../../errors.ts';
-import { splitShellWords } from '../../execute/shell-words.ts';
 import { closestWord } from '../../model/closest-word.ts';
 import type { PlannedTarget } from '../../model/plan.ts';
 import { type AllowedClass, allowClasses, policyOf } from '../../model/policy.ts';
+import { splitShellWords } from '../../shell/shell-words.ts';
 import type { RunbookConfig } from './runbook-config.ts';
 
 export interface ResolvedTarget extends PlannedTarget {

@@ -5,7 +5,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { globSync, type Path } from 'glob';
 import { UserError } from '../../errors.ts';
-import { readPageBytes } from '../../site/page-bytes.ts';
+import { readPageBytes } from '../../page/page-bytes.ts';
 
 /** Third-party folders. Also skipped: `_…` (fixtures and drafts) and `.…` (files of tools). */
 const foreignFolders: ReadonlySet<string> = new Set(['node_modules']);

@@ -5,7 +5,7 @@ import type { Diagnostic } from '../../model/diagnostic.ts';
 import type { Runbook } from '../../model/runbook.ts';
 import { checkLeaks, type ScenarioFiles } from '../../plan/check-scenario.ts';
 import type { Library } from '../../plan/library.ts';
-import { findOriginal } from '../../site/layout.ts';
+import { findOriginal } from '../site/layout.ts';
 import type { PageFile } from './collect-files.ts';
 import { mapCoverage } from './coverage.ts';
 import { Links } from './load-links.ts';

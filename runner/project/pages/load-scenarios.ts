@@ -5,7 +5,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { planDiagnostic } from '../../plan/check-plan.ts';
 import { checkHandOver, type ScenarioFiles } from '../../plan/check-scenario.ts';
 import { foldersUpwards } from '../../plan/resolve-link.ts';
-import { findOriginal } from '../../site/layout.ts';
+import { findOriginal } from '../site/layout.ts';
 import { collectFiles } from './collect-files.ts';
 import type { Links } from './load-links.ts';
 import { locator, type PageFiles, type ReadFile, readPage } from './page-files.ts';

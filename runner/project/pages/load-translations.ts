@@ -1,6 +1,6 @@
 // Translated runbooks: an original is tested for them, and they run only while their steps are its steps.
 import { planDiagnostic } from '../../plan/check-plan.ts';
-import { findOriginal } from '../../site/layout.ts';
+import { findOriginal } from '../site/layout.ts';
 import type { PageFile } from './collect-files.ts';
 import type { PageFiles, ReadFile } from './page-files.ts';
 
@@ -28,7 +28,7 @@ export class Translations {
     if (!site || !path || this.#originals.has(file)) return this.#originals.get(file);
     const original = await this.#files.find(path);
     if (!original || !(original.runbook.runbook ?? file.runbook.runbook)) return undefined;
-    const { compareTranslation } = await import('../../site/translation.ts');
+    const { compareTranslation } = await import('../site/translation.ts');
     const difference = compareTranslation(site, file, original);
     if (difference)
       file.diagnostics.push(

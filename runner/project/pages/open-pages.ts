@@ -1,10 +1,10 @@
 // Loads config, files and pages; the first step of most commands.
 
 import { UserError } from '../../errors.ts';
-import { readLayout } from '../../site/layout.ts';
 import type { Io } from '../../system/io.ts';
 import { type LoadedConfig, loadConfig } from '../config/config.ts';
 import { resolveTarget } from '../config/targets.ts';
+import { readLayout } from '../site/layout.ts';
 import { collectFiles, collectFolders, listCollections } from './collect-files.ts';
 import { collectNeededFiles, type LoadedPage, type LoadedPages, loadPages } from './load-pages.ts';
 import { select, tagFilter } from './select.ts';

@@ -1,10 +1,15 @@
 // The checks that the config has turned on, for `check` and `lsp`.
-import { checkOptional, isTurnedOn, type OptionalSettings } from '../../check/check-optional.ts';
-import { listShellSteps } from '../../check/rules/shellcheck.ts';
+
 import type { Diagnostic } from '../../model/diagnostic.ts';
 import { allSteps } from '../../model/outline.ts';
 import type { Runbook } from '../../model/runbook.ts';
 import { namesSetBy } from '../../model/step-variables.ts';
+import {
+  checkOptional,
+  isTurnedOn,
+  type OptionalSettings,
+} from '../../page/check/check-optional.ts';
+import { listShellSteps } from '../../page/check/rules/shellcheck.ts';
 import { outgoingLinks } from '../../plan/library.ts';
 import { wallClockMs } from '../../run/timestamp.ts';
 import type { Io } from '../../system/io.ts';

@@ -1,8 +1,6 @@
 // Reads, parses and checks single files, each once.
 
 import { relative, resolve } from 'node:path';
-import type { CheckOptions } from '../../check/check-runbook.ts';
-import type { Template } from '../../check/template.ts';
 import { UserError } from '../../errors.ts';
 import { jqProblem } from '../../judge/jq/jq.ts';
 import { type Clients, withClients } from '../../model/clients.ts';
@@ -10,9 +8,11 @@ import type { Diagnostic } from '../../model/diagnostic.ts';
 import type { Runbook } from '../../model/runbook.ts';
 import type { SiteLayout } from '../../model/site.ts';
 import type { SourceSpan } from '../../model/source.ts';
-import { findOriginal } from '../../site/layout.ts';
-import { readPageBytes } from '../../site/page-bytes.ts';
+import type { CheckOptions } from '../../page/check/check-runbook.ts';
+import type { Template } from '../../page/check/template.ts';
+import { readPageBytes } from '../../page/page-bytes.ts';
 import { buildId } from '../../system/build-id.ts';
+import { findOriginal } from '../site/layout.ts';
 import type { PageFile } from './collect-files.ts';
 import { type CheckedPage, fnv1a, openPageCache, type PageCache } from './page-cache.ts';
 
@@ -110,7 +110,7 @@ export class PageFiles {
 
 /** Where keys of a file's front matter are. Only called for errors, because it needs the parser. */
 export async function locator({ source }: ReadFile): Promise<(...path: string[]) => SourceSpan> {
-  const { locateFrontMatter } = await import('../../parse/parse-runbook.ts');
+  const { locateFrontMatter } = await import('../../page/parse/parse-runbook.ts');
   return (...path) => locateFrontMatter(source, path);
 }
 
@@ -123,10 +123,10 @@ async function readAndCheck(
 ): Promise<CheckedPage> {
   const [{ parseRunbook }, { checkRunbook }, { withRecognisedChanges }, { digestSteps }] =
     await Promise.all([
-      import('../../parse/parse-runbook.ts'),
-      import('../../check/check-runbook.ts'),
-      import('../../check/changes/recognise.ts'),
-      import('../../record/digests.ts'),
+      import('../../page/parse/parse-runbook.ts'),
+      import('../../page/check/check-runbook.ts'),
+      import('../../page/check/changes/recognise.ts'),
+      import('../../page/digests.ts'),
     ]);
   const { runbook, diagnostics } = parseRunbook({ path, text: bytes, jqProblem });
   const found = checkRunbook(runbook, source, rules);

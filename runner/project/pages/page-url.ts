@@ -1,9 +1,9 @@
 // The address at which a page is published.
 import { relative, resolve } from 'node:path';
-import { readSitePage } from '../../alerts/generators.ts';
 import type { Runbook } from '../../model/runbook.ts';
-import { alertSlug, runbookUrlPath } from '../../parse/alert-slug.ts';
+import { alertSlug, runbookUrlPath } from '../../page/parse/alert-slug.ts';
 import { pagePath } from '../../plan/site-paths.ts';
+import { readSitePage } from '../alerts/generators.ts';
 import type { OpenedPages } from './open-pages.ts';
 
 /** Undefined if the config does not tell. `site`: the address of another copy of the site. */

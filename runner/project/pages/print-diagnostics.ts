@@ -1,11 +1,11 @@
 // Prints diagnostics with their code frames, and a summary.
 import pc from 'picocolors';
-import { checkCodes } from '../../check/codes.ts';
 import type { Diagnostic, DiagnosticKind } from '../../model/diagnostic.ts';
-import { parseCodes } from '../../parse/codes.ts';
+import { checkCodes } from '../../page/check/codes.ts';
+import { parseCodes } from '../../page/parse/codes.ts';
 import { planCodes } from '../../plan/codes.ts';
-import { formatDiagnostic } from '../../report/code-frame.ts';
-import { count } from '../../report/format-time.ts';
+import { formatDiagnostic } from '../../results/report/code-frame.ts';
+import { count } from '../../results/report/format-time.ts';
 import { type Io, type Output, wantsColor } from '../../system/io.ts';
 
 export function countSeverities(diagnostics: readonly Diagnostic[]): {

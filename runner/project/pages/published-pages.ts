@@ -2,12 +2,12 @@
 
 import { join, resolve } from 'node:path';
 import { globSync } from 'glob';
-import { readSitePage, type SitePage } from '../../alerts/generators.ts';
 import { UserError } from '../../errors.ts';
 import type { SiteLayout } from '../../model/site.ts';
-import { findOriginal } from '../../site/layout.ts';
-import { readPageBytes } from '../../site/page-bytes.ts';
+import { readPageBytes } from '../../page/page-bytes.ts';
+import { readSitePage, type SitePage } from '../alerts/generators.ts';
 import type { AlertsConfig } from '../config/runbook-config.ts';
+import { findOriginal } from '../site/layout.ts';
 
 export function publishedPages(
   { folder, generator }: Pick<AlertsConfig, 'folder' | 'generator'>,

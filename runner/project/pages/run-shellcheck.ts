@@ -4,13 +4,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import * as z from 'zod';
+import { UserError } from '../../errors.ts';
+import type { Step } from '../../model/runbook.ts';
 import {
   excludedCodes,
   type ShellCheckComment,
   type ShellCheckComments,
-} from '../../check/rules/shellcheck.ts';
-import { UserError } from '../../errors.ts';
-import type { Step } from '../../model/runbook.ts';
+} from '../../page/check/rules/shellcheck.ts';
 import type { Io } from '../../system/io.ts';
 
 const answer = z.object({

@@ -3,13 +3,13 @@
 
 import { dirname, resolve } from 'node:path';
 import { visit } from 'unist-util-visit';
-import type { Violation } from '../../check/rule.ts';
-import { toDiagnostics } from '../../check/to-diagnostics.ts';
 import { isUserError } from '../../errors.ts';
 import type { Diagnostic } from '../../model/diagnostic.ts';
-import { parseMarkdown } from '../../parse/markdown.ts';
-import { readReferences, type SharedCopy } from '../../parse/references.ts';
-import { toLines } from '../../parse/source-text.ts';
+import type { Violation } from '../../page/check/rule.ts';
+import { toDiagnostics } from '../../page/check/to-diagnostics.ts';
+import { parseMarkdown } from '../../page/parse/markdown.ts';
+import { readReferences, type SharedCopy } from '../../page/parse/references.ts';
+import { toLines } from '../../page/parse/source-text.ts';
 import { decodeUtf8 } from '../../system/utf-8.ts';
 import type { RunbookConfig } from '../config/runbook-config.ts';
 import { readPage } from './page-files.ts';

@@ -1,7 +1,8 @@
 // Finds the step with which a page would change the caller's own host, although nobody has allowed that.
-import type { Violation } from '../../check/rule.ts';
+
 import type { Plan } from '../../model/plan.ts';
 import { describeClass } from '../../model/step-class.ts';
+import type { Violation } from '../../page/check/rule.ts';
 import { findRefusedStep, suggestLocal } from '../../run/consent.ts';
 
 /** `plans` are the runs of one page. On a target, its policy decides instead. */

@@ -1,16 +1,16 @@
 // Plans every test of the opened pages, and judges them against the committed record and the checkout's own.
 import { relative, resolve } from 'node:path';
 import type { Plan } from '../../model/plan.ts';
-import { type Locate, nameTestOf } from '../../record/edited-pages.ts';
-import { type JudgedTest, judgeRecord, type Question } from '../../record/judge.ts';
-import { mergeRuns } from '../../record/merge.ts';
-import { expectedDuration } from '../../run/expected-duration.ts';
+import { readRecords } from '../../results/files/committed-record.ts';
+import { type LocalRun, readLocalRecord } from '../../results/files/local-record.ts';
+import { type Locate, nameTestOf } from '../../results/record/edited-pages.ts';
+import { type JudgedTest, judgeRecord, type Question } from '../../results/record/judge.ts';
+import { mergeRuns } from '../../results/record/merge.ts';
+import { expectedDuration } from '../../run/schedule/expected-duration.ts';
 import type { LoadedConfig } from '../config/config.ts';
 import type { OpenedPages } from '../pages/open-pages.ts';
 import { checkUntested } from '../pages/untested.ts';
 import { planPage } from '../runs/plan-page.ts';
-import { readRecords } from './committed-record.ts';
-import { type LocalRun, readLocalRecord } from './local-record.ts';
 
 /** `record` is the pattern of the committed files. */
 export function judgePlans(

@@ -5,12 +5,18 @@ import { hasFinished, hasPassed, type RunbookReport } from '../../model/report.t
 import { routedSteps } from '../../model/route.ts';
 import type { RunInputs } from '../../model/run-inputs.ts';
 import { listAuditSteps } from '../../model/scenario.ts';
-import { digest } from '../../record/digests.ts';
-import { describeInputs, listDifferences, type Surroundings } from '../../record/inputs.ts';
-import { holds, type JudgedTest } from '../../record/judge.ts';
-import { mayCall } from '../../record/may-call.ts';
-import { summarizeRuns } from '../../record/summarize.ts';
-import { runbookReportSchema } from '../../report/report-schema.ts';
+import { digest } from '../../page/digests.ts';
+import {
+  addToLocalRecord,
+  type LocalRun,
+  localRecordFolder,
+} from '../../results/files/local-record.ts';
+import { readRecordedEnds } from '../../results/files/recorded-ends.ts';
+import { describeInputs, listDifferences, type Surroundings } from '../../results/record/inputs.ts';
+import { holds, type JudgedTest } from '../../results/record/judge.ts';
+import { mayCall } from '../../results/record/may-call.ts';
+import { summarizeRuns } from '../../results/record/summarize.ts';
+import { runbookReportSchema } from '../../results/report/report-schema.ts';
 import { isReusable } from '../../run/reused-verdicts.ts';
 import type { RunOptions } from '../../run/run.ts';
 import { describeEnvironment } from '../../system/environment.ts';
@@ -18,8 +24,6 @@ import type { Io } from '../../system/io.ts';
 import type { LoadedConfig } from '../config/config.ts';
 import { recordsOutput } from '../config/runbook-config.ts';
 import { createLocator, findRecordPlace, judgePlans } from './judge-pages.ts';
-import { addToLocalRecord, type LocalRun, localRecordFolder } from './local-record.ts';
-import { readRecordedEnds } from './recorded-ends.ts';
 import { type Snapshot, watchSurroundings } from './surroundings.ts';
 
 export interface RecordUse {

@@ -3,15 +3,20 @@ import { dirname, relative, resolve } from 'node:path';
 import { UserError } from '../../errors.ts';
 import { holdsSecret } from '../../mask/secrets.ts';
 import type { Plan } from '../../model/plan.ts';
+import { digest } from '../../page/digests.ts';
 import { foldersUpwards } from '../../plan/resolve-link.ts';
-import { digest } from '../../record/digests.ts';
-import type { Surroundings } from '../../record/inputs.ts';
+import { defaultRecord, findRecords } from '../../results/files/committed-record.ts';
+import {
+  FileDigests,
+  listDeclared,
+  listFiles,
+  listTestFiles,
+} from '../../results/files/input-files.ts';
+import type { Surroundings } from '../../results/record/inputs.ts';
 import type { Io } from '../../system/io.ts';
 import { version } from '../../system/version.ts';
 import { loadCommandTable } from '../config/command-table.ts';
 import type { LoadedConfig } from '../config/config.ts';
-import { defaultRecord, findRecords } from './committed-record.ts';
-import { FileDigests, listDeclared, listFiles, listTestFiles } from './input-files.ts';
 
 export interface Snapshot {
   readonly surroundingsOf: (plan: Plan) => Surroundings;

@@ -1,12 +1,13 @@
 // What the records say about each test of a site's pages.
-import { type CarriedRun, carryOver } from '../../record/carry-over.ts';
-import type { Locate } from '../../record/edited-pages.ts';
-import type { StaleReason } from '../../record/stale-reason.ts';
+
+import type { StaleReason } from '../../model/stale-reason.ts';
+import type { LocalRun } from '../../results/files/local-record.ts';
+import { type CarriedRun, carryOver } from '../../results/record/carry-over.ts';
+import type { Locate } from '../../results/record/edited-pages.ts';
 import type { Io } from '../../system/io.ts';
 import { type OpenedPages, openPages } from '../pages/open-pages.ts';
 import { splitWrongPages } from '../runs/wrong-pages.ts';
 import { createLocator, judgePlans, planAll } from './judge-pages.ts';
-import type { LocalRun } from './local-record.ts';
 import { watchSurroundings } from './surroundings.ts';
 
 /** A scenario, or the run of a page by itself. Paths start at the folder of the config. */

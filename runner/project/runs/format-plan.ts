@@ -6,9 +6,9 @@ import type { PolicyDecision } from '../../model/policy.ts';
 import { type Route, routedSteps, stepKey, type Transition } from '../../model/route.ts';
 import type { Step } from '../../model/runbook.ts';
 import { classOf, describeClass } from '../../model/step-class.ts';
-import { describeExpectation } from '../../report/describe-expectation.ts';
-import { formatTime } from '../../report/format-time.ts';
-import { safeLine, safeLines } from '../../report/safe-lines.ts';
+import { describeExpectation } from '../../results/report/describe-expectation.ts';
+import { formatTime } from '../../results/report/format-time.ts';
+import { safeLine, safeLines } from '../../results/report/safe-lines.ts';
 import { describeLeftOut } from './left-out.ts';
 import type { PlannedValue } from './planned-values.ts';
 

@@ -2,7 +2,9 @@
 
 import { classOf } from '../../model/step-class.ts';
 import { usedNames } from '../../model/used-names.ts';
-import { safeLine, safeLines } from '../../report/safe-lines.ts';
+import type { Program } from '../../plan/walk/program.ts';
+import { listStepsAhead } from '../../plan/walk/steps-ahead.ts';
+import { safeLine, safeLines } from '../../results/report/safe-lines.ts';
 import {
   decide,
   describeRefusal,
@@ -12,8 +14,6 @@ import {
 } from '../../run/consent.ts';
 import type { GateVisit, StepGate } from '../../run/context.ts';
 import type { Io } from '../../system/io.ts';
-import type { Program } from '../../walk/program.ts';
-import { listStepsAhead } from '../../walk/steps-ahead.ts';
 import type { ResolvedTarget } from '../config/targets.ts';
 import { type Consent, canAsk, listSteps } from './enforce-policy.ts';
 

@@ -1,12 +1,12 @@
 // Refuses a run before its first step if any step that it can reach would run a label as code.
 
-import { classifyLabel, describeInjection, TaintTracker } from '../../check/taint/tracker.ts';
 import { UserError } from '../../errors.ts';
 import { readLabel } from '../../model/parameter.ts';
 import type { Plan } from '../../model/plan.ts';
 import { alertVariable } from '../../model/scenario.ts';
+import { classifyLabel, describeInjection, TaintTracker } from '../../page/check/taint/tracker.ts';
 import type { ParameterSources } from '../../plan/parameters.ts';
-import { listPageSteps, listParameters } from '../../run/injection-guard.ts';
+import { listPageSteps, listParameters } from '../../run/values/injection-guard.ts';
 
 /** `untrusted`: those of the given parameters that come from a link or an assistant, not from the operator. */
 export function refuseLabelsAsCode(

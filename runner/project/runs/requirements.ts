@@ -1,7 +1,7 @@
 // Leaves out the runs whose fixture `requires` a variable that is not set.
 import { NothingToDo } from '../../errors.ts';
 import type { Plan } from '../../model/plan.ts';
-import { count } from '../../report/format-time.ts';
+import { count } from '../../results/report/format-time.ts';
 
 /** `note` says what was left out, and why. Throws if that is everything. */
 export function meetRequirements<Run extends { readonly plan: Plan }>(

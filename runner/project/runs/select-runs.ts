@@ -3,7 +3,8 @@ import { NothingToDo, UserError } from '../../errors.ts';
 import { listTags, type Plan, type PlannedTarget } from '../../model/plan.ts';
 import { variantOf } from '../../model/report.ts';
 import type { PlanOptions } from '../../plan/plan-run.ts';
-import { count } from '../../report/format-time.ts';
+import { planKey, readFailedRuns } from '../../results/files/last-run.ts';
+import { count } from '../../results/report/format-time.ts';
 import type { Io } from '../../system/io.ts';
 import { readAlerts } from '../alerts/alert-labels.ts';
 import { agreedLabels, alertNotes } from '../alerts/alert-values.ts';
@@ -19,7 +20,6 @@ import {
   skipTagFilter,
   tagFilter,
 } from '../pages/select.ts';
-import { planKey, readFailedRuns } from '../results/last-run.ts';
 import { refuseIdleProofs } from './idle-proofs.ts';
 import { leftOutNotes } from './left-out.ts';
 import { type Candidate, completeRuns, outlineRuns } from './plan-page.ts';

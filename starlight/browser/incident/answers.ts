@@ -6,7 +6,7 @@ import {
   isDone,
   listQuestions,
   refuseCapture,
-} from '../../../runner/incident/index.ts';
+} from '../../../runner/incident/log/index.ts';
 import { all, element } from '../dom.ts';
 import { openFolds } from '../folds.ts';
 import type { Values } from '../values.ts';

@@ -6,7 +6,7 @@ import {
   Replay,
   shareIncident,
   writeLog,
-} from '../../../runner/incident/index.ts';
+} from '../../../runner/incident/log/index.ts';
 import { element, setChildren } from '../dom.ts';
 import { createFirstCommand } from './first-command.ts';
 import { drawLog } from './log-view.ts';

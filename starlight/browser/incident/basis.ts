@@ -1,5 +1,5 @@
 // Shows above a destructive command what it acts on and why, and holds it back while a check before it is open.
-import { classOf, findBasis, type LoggedVisit } from '../../../runner/incident/index.ts';
+import { classOf, findBasis, type LoggedVisit } from '../../../runner/incident/log/index.ts';
 import { element, setChildren, withCode } from '../dom.ts';
 import { createStepLink } from './navigation.ts';
 import type { StepView } from './step-view.ts';

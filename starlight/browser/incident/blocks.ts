@@ -1,5 +1,5 @@
 // Keeps the head of each loop, and the end of each remedy, up to date.
-import { findReturn, isDone } from '../../../runner/incident/index.ts';
+import { findReturn, isDone } from '../../../runner/incident/log/index.ts';
 import { element, setChildren } from '../dom.ts';
 import { createStepLink } from './navigation.ts';
 import { describeRound } from './next.ts';

@@ -1,5 +1,5 @@
 // Asks which cause the output names, when the reader has clicked the row that stands for a shared table.
-import type { DecisionRow } from '../../../runner/incident/index.ts';
+import type { DecisionRow } from '../../../runner/incident/log/index.ts';
 import { element } from '../dom.ts';
 import { t } from './text.ts';
 

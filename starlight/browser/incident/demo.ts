@@ -1,5 +1,5 @@
 // Plays a recorded incident on its page: a button pastes the output that the next step had in the recording.
-import { isDone } from '../../../runner/incident/index.ts';
+import { isDone } from '../../../runner/incident/log/index.ts';
 import { element, setChildren } from '../dom.ts';
 import { pasteText } from './paste.ts';
 import type { StepView } from './step-view.ts';

@@ -5,7 +5,7 @@ import {
   describeWhen,
   type LoggedVisit,
   listUnmentioned,
-} from '../../../runner/incident/index.ts';
+} from '../../../runner/incident/log/index.ts';
 import { describeMeaning } from '../../text/row-meaning.ts';
 import { element, withCode } from '../dom.ts';
 import { nameVariable } from './next.ts';

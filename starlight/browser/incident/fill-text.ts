@@ -1,5 +1,5 @@
 // Puts a step's values into its text: an instruction for a person, the expected output, and the rows.
-import { fillVariables } from '../../../runner/incident/index.ts';
+import { fillVariables } from '../../../runner/incident/log/index.ts';
 import { all } from '../dom.ts';
 import type { StepView } from './step-view.ts';
 

@@ -1,5 +1,5 @@
 // Offers the first command in the bar, because the explanation above it can fill the first screen.
-import { classOf } from '../../../runner/incident/index.ts';
+import { classOf } from '../../../runner/incident/log/index.ts';
 import { element } from '../dom.ts';
 import { findStepElement } from './navigation.ts';
 import type { Session } from './session.ts';

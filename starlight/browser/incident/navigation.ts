@@ -1,5 +1,5 @@
 // Links that stay in the incident, also when they open a new tab.
-import { encodeIncident, type PlacedStep } from '../../../runner/incident/index.ts';
+import { encodeIncident, type PlacedStep } from '../../../runner/incident/log/index.ts';
 import { all, element } from '../dom.ts';
 import { openFolds } from '../folds.ts';
 import { findTarget } from '../tabs.ts';

@@ -4,7 +4,7 @@ import {
   listAwaited,
   type Position,
   type Replay,
-} from '../../../runner/incident/index.ts';
+} from '../../../runner/incident/log/index.ts';
 import { element } from '../dom.ts';
 import { addIncident, createStepLink } from './navigation.ts';
 import type { Session } from './session.ts';

@@ -13,7 +13,7 @@ import {
   relocateIncident,
   type SharedIncident,
   stepsBelow,
-} from '../../../runner/incident/index.ts';
+} from '../../../runner/incident/log/index.ts';
 import { element } from '../dom.ts';
 import type { RunbookPage } from '../page.ts';
 import { findTarget } from '../tabs.ts';

@@ -1,5 +1,9 @@
 // Shows the reader's output in the place of the example, with a mark on the lines that have decided.
-import { findJudgedLines, findOutput, type LoggedVisit } from '../../../runner/incident/index.ts';
+import {
+  findJudgedLines,
+  findOutput,
+  type LoggedVisit,
+} from '../../../runner/incident/log/index.ts';
 import { element, setChildren } from '../dom.ts';
 import type { StepView } from './step-view.ts';
 import { t } from './text.ts';

@@ -1,5 +1,5 @@
 // The box in which a reader pastes the output of a step.
-import { answerWithOutput } from '../../../runner/incident/index.ts';
+import { answerWithOutput } from '../../../runner/incident/log/index.ts';
 import { element } from '../dom.ts';
 import type { StepView } from './step-view.ts';
 import { t } from './text.ts';

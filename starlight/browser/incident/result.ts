@@ -5,7 +5,7 @@ import {
   isDone,
   type LoggedVisit,
   listAwaited,
-} from '../../../runner/incident/index.ts';
+} from '../../../runner/incident/log/index.ts';
 import { describeMeaning } from '../../text/row-meaning.ts';
 import { element, setChildren, withCode } from '../dom.ts';
 import { describeDoubt, describeUnmentioned, findMatchedRow } from './doubts.ts';

@@ -7,7 +7,7 @@ import {
   omitPaste,
   Replay,
   type SiteLibrary,
-} from '../../../runner/incident/index.ts';
+} from '../../../runner/incident/log/index.ts';
 import type { RunbookPage } from '../page.ts';
 import { readIncident, writeIncident } from './store.ts';
 import { t } from './text.ts';

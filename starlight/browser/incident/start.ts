@@ -1,5 +1,5 @@
 // Puts the pages of a document under the runner's state machine.
-import { incidentFragment, listAwaited, SiteLibrary } from '../../../runner/incident/index.ts';
+import { incidentFragment, listAwaited, SiteLibrary } from '../../../runner/incident/log/index.ts';
 import { fillInAlert } from '../alert.ts';
 import { startDashboardLinks } from '../dashboard-links.ts';
 import { all } from '../dom.ts';

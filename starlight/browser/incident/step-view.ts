@@ -1,5 +1,10 @@
 // A step on the page, and what the incident offers for it.
-import { type Block, type Offer, offerStep, type Replay } from '../../../runner/incident/index.ts';
+import {
+  type Block,
+  type Offer,
+  offerStep,
+  type Replay,
+} from '../../../runner/incident/log/index.ts';
 import { all, element } from '../dom.ts';
 import type { RunbookPage } from '../page.ts';
 import { listClosingNotes } from './closing-notes.ts';

@@ -1,5 +1,5 @@
 // The incidents in this browser's storage, which all its tabs share.
-import { type Incident, parseIncident } from '../../../runner/incident/index.ts';
+import { type Incident, parseIncident } from '../../../runner/incident/log/index.ts';
 import { attempt, read, write } from '../storage.ts';
 
 const prefix = 'runbook:incident:';

@@ -1,6 +1,6 @@
 // Finds what a reader of the paper would come to before the next step, although it has no step: a numbered section, the
 // chosen tab, or the text below a table. A link straight to that step would pass over it.
-import type { LoggedVisit, Replay } from '../../../runner/incident/index.ts';
+import type { LoggedVisit, Replay } from '../../../runner/incident/log/index.ts';
 import { all } from '../dom.ts';
 import { listClosingNotes } from './closing-notes.ts';
 import type { Session } from './session.ts';

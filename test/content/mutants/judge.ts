@@ -1,6 +1,6 @@
 // Whether a lie on a page is noticed: by who reads the page, or by who judges what its step printed.
 import { judgeStep } from '../../../runner/judge/judge-step.ts';
-import { parseRunbook } from '../../../runner/parse/parse-runbook.ts';
+import { parseRunbook } from '../../../runner/page/parse/parse-runbook.ts';
 import type { AttemptedStep } from '../../../runner/run/after-step.ts';
 import type { Mutant } from './generate.ts';
 

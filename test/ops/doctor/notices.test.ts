@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { acceptNotices, readAcceptances } from '../../../ops/commands/doctor/accepted.ts';
 import { diagnose } from '../../../ops/commands/doctor/diagnose.ts';
 import { reportOf, reportText } from '../../../ops/commands/doctor/report.ts';
-import { change, look, table, walkPages } from '../../runner/walk/walk-pages.ts';
+import { change, look, table, walkPages } from '../../runner/plan/walk/walk-pages.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { healthy } from './facts.ts';
 

@@ -1,5 +1,5 @@
 // Damages the paste of a turn in the ways in which readers do, and follows Next from there.
-import { answerWithOutput, offerStep, type Replay } from '../../../runner/incident/index.ts';
+import { answerWithOutput, offerStep, type Replay } from '../../../runner/incident/log/index.ts';
 import { classOf } from '../../../runner/model/step-class.ts';
 import { namesNeededBy } from '../../../runner/model/step-variables.ts';
 import { append, type Turn } from './play.ts';

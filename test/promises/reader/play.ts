@@ -9,7 +9,7 @@ import {
   offerStep,
   Replay,
   type SiteLibrary,
-} from '../../../runner/incident/index.ts';
+} from '../../../runner/incident/log/index.ts';
 import type { LoggedVisit } from '../../../runner/model/trace.ts';
 import { readTerminal, type Selection, selections, type TracedRun } from './recorded-runs.ts';
 

@@ -1,7 +1,7 @@
 // `runbook vacuity` runs each scenario without its page.
 import { readFile, writeFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
-import { vacuityDocumentSchema } from '../../../runner/report/vacuity-schema.ts';
+import { vacuityDocumentSchema } from '../../../runner/results/report/vacuity-schema.ts';
 import { check, effect, fence, livePage } from './live-page.ts';
 import { createProject, judge, type Parts, step } from './scenario-project.ts';
 

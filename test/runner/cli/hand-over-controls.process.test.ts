@@ -1,6 +1,6 @@
 // `runbook vacuity` tries a page that prints everything on each scenario that accepts a hand-over.
 import { expect, test } from 'vitest';
-import { vacuityDocumentSchema } from '../../../runner/report/vacuity-schema.ts';
+import { vacuityDocumentSchema } from '../../../runner/results/report/vacuity-schema.ts';
 import { createProject, judge, type Parts } from './scenario-project.ts';
 
 const only = 'vacuity . --only controls';

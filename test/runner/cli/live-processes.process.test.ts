@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { signalProcess } from '../../../runner/execute/process-group.ts';
+import { signalProcess } from '../../../runner/shell/process-group.ts';
 import { expectGone, isRunning, isWritten, readPid } from '../../support/processes.ts';
 import { startSshServer } from '../../support/ssh-server.ts';
 import { openTerminal } from '../../support/terminal.ts';

@@ -3,10 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { CheckDocument } from '../../../runner/report/check-schema.ts';
+import type { CheckDocument } from '../../../runner/results/report/check-schema.ts';
 import { needsPrograms } from '../../support/needs.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { rows } from '../check/pages.ts';
+import { rows } from '../page/check/pages.ts';
 import { fence } from './live-page.ts';
 import { page, runCli } from './run-cli.ts';
 

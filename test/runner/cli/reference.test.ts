@@ -1,6 +1,6 @@
 import { Command } from 'commander';
 import { expect, test } from 'vitest';
-import { formatReference } from '../../../runner/commands/options/format-reference.ts';
+import { formatReference } from '../../../runner/cli/commands/options/format-reference.ts';
 
 test('the reference keeps a note below the examples whole', () => {
   const program = new Command('runbook');

@@ -3,7 +3,7 @@ import { chmod, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { RunbookReport } from '../../../runner/index.ts';
-import { reporterNames } from '../../../runner/project/results/reporter-option.ts';
+import { reporterNames } from '../../../runner/results/files/reporter-option.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { noTemplate, page, readIfThere, runCli } from './run-cli.ts';
 

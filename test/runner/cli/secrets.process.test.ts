@@ -2,9 +2,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { reporterNames } from '../../../runner/project/results/reporter-option.ts';
+import { reporterNames } from '../../../runner/results/files/reporter-option.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { connect } from '../commands/mcp/assistant.ts';
+import { connect } from './commands/mcp/assistant.ts';
 import { page, readIfThere, runCli } from './run-cli.ts';
 
 /** Its dots keep it from looking like a key, so it is masked only because it is declared. */

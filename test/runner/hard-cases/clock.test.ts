@@ -10,22 +10,22 @@ test('no duration is measured by the clock on the wall', () => {
   const others = new Set([
     'project/pages/page-cache.ts',
     // Its moments are compared with those of notifications, which the fixture's receiver has stamped.
-    'commands/drill/run-drill.ts',
-    'session/journal/file.ts',
-    'session/approvals.ts',
-    'commands/receive/drill.ts',
+    'cli/commands/drill/run-drill.ts',
+    'incident/live/journal/file.ts',
+    'incident/live/approvals.ts',
+    'cli/commands/receive/drill.ts',
     // A message outlasts the process, and `Retry-After` may be a date.
-    'commands/receive/outbox.ts',
+    'cli/commands/receive/outbox.ts',
     'system/chat/post.ts',
     // They only format time stamps.
-    'incident/from-report.ts',
-    'incident/log.ts',
+    'incident/log/from-report.ts',
+    'incident/log/post-mortem.ts',
     // It checks that a typed date exists.
-    'incident/moment.ts',
+    'incident/log/moment.ts',
     // The age of a lock is that of its file.
     'system/file-lock.ts',
     // A lease also runs out while the computer sleeps, which only this clock counts.
-    'session/page-lock.ts',
+    'incident/live/page-lock.ts',
   ]);
   const sources = files.filter((file) => file.endsWith('.ts') && !others.has(file));
   // A time stamp is the only thing that this clock is for.

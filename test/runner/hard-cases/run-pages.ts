@@ -5,7 +5,7 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { RunbookReport, RunReport } from '../../../runner/model/report.ts';
-import { runConcurrently } from '../../../runner/run/ordered-events.ts';
+import { runConcurrently } from '../../../runner/run/schedule/ordered-events.ts';
 import { noTemplate, runCli } from '../cli/run-cli.ts';
 
 export const pagesFolder = join(import.meta.dirname, 'pages');

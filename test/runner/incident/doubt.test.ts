@@ -1,6 +1,6 @@
 // Pasted text that must not lead on by itself.
 import { expect, test } from 'vitest';
-import { answerWithOutput, shareIncident, writeLog } from '../../../runner/incident/index.ts';
+import { answerWithOutput, shareIncident, writeLog } from '../../../runner/incident/log/index.ts';
 import { createReader } from './reader.ts';
 
 const page = `---

@@ -3,15 +3,15 @@ import { deflateSync } from 'node:zlib';
 import remarkParse from 'remark-parse';
 import { unified } from 'unified';
 import { expect, test } from 'vitest';
-import { createIncidentLink } from '../../../runner/incident/from-report.ts';
+import { createIncidentLink } from '../../../runner/incident/log/from-report.ts';
 import {
   decodeIncident,
   parseIncident,
   shareIncident,
   writeLog,
-} from '../../../runner/incident/index.ts';
+} from '../../../runner/incident/log/index.ts';
 import { runPlans } from '../../support/run-plan.ts';
-import { change, look, page, planPages, table, undo } from '../walk/walk-pages.ts';
+import { change, look, page, planPages, table, undo } from '../plan/walk/walk-pages.ts';
 import { createReader } from './reader.ts';
 
 const removal = page(

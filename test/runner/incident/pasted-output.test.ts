@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findMissingProgram, readPaste } from '../../../runner/incident/pasted-output.ts';
+import { findMissingProgram, readPaste } from '../../../runner/incident/log/pasted-output.ts';
 
 const command = 'ssh "$NODE" restart && echo restarted';
 

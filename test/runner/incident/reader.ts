@@ -11,9 +11,9 @@ import {
   parseIncident,
   Replay,
   SiteLibrary,
-} from '../../../runner/incident/index.ts';
+} from '../../../runner/incident/log/index.ts';
 import { parseRunbook, publishPage } from '../../../runner/index.ts';
-import { page } from '../walk/walk-pages.ts';
+import { page } from '../plan/walk/walk-pages.ts';
 
 const at = '2026-01-05T03:12:00Z';
 

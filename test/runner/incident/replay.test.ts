@@ -1,8 +1,8 @@
 // Where a reader stands, and with which values, also when they leave the page's order.
 import { expect, test } from 'vitest';
-import { findCleanup, listAwaited } from '../../../runner/incident/index.ts';
+import { findCleanup, listAwaited } from '../../../runner/incident/log/index.ts';
 import { block } from '../../support/judge-page.ts';
-import { change, look, loop, page, table, undo } from '../walk/walk-pages.ts';
+import { change, look, loop, page, table, undo } from '../plan/walk/walk-pages.ts';
 import { createReader } from './reader.ts';
 
 const node = { NODE: 'label: node' };

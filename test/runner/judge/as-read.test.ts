@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { judgePasted } from '../../../runner/judge/judge-pasted.ts';
 import { allSteps } from '../../../runner/model/outline.ts';
 import { judgeBlocks } from '../../support/judge-page.ts';
-import { pageOf, parsePage } from '../check/pages.ts';
+import { pageOf, parsePage } from '../page/check/pages.ts';
 
 const tableOf = (row: string, then = 'Continue', otherwise = 'Stop'): string =>
   `| If it reports | Then |\n| --- | --- |\n| \`${row}\` | ${then} |\n| anything else | ${otherwise} |\n`;

@@ -1,7 +1,7 @@
 // Secrets outside the line that a row or a sample has matched.
 import { expect, test } from 'vitest';
 import { judgeStep } from '../../../runner/judge/judge-step.ts';
-import { findOtherSecrets } from '../../../runner/run/marked-secrets.ts';
+import { findOtherSecrets } from '../../../runner/run/values/marked-secrets.ts';
 import { block, observe, parseStep } from '../../support/judge-page.ts';
 
 const tableOf = (row: string) =>

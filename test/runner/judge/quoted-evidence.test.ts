@@ -4,8 +4,8 @@ import { shieldQuote } from '../../../host/index.ts';
 import { chooseRow } from '../../../runner/judge/choose-row.ts';
 import { judgePasted } from '../../../runner/judge/judge-pasted.ts';
 import { allSteps } from '../../../runner/model/outline.ts';
-import { parseRunbook } from '../../../runner/parse/parse-runbook.ts';
-import { look, page, table } from '../walk/walk-pages.ts';
+import { parseRunbook } from '../../../runner/page/parse/parse-runbook.ts';
+import { look, page, table } from '../plan/walk/walk-pages.ts';
 
 function parseStep(afterCode: string) {
   const { runbook, diagnostics } = parseRunbook({

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { quoteForBash } from '../../../runner/execute/quote.ts';
 import { Masker } from '../../../runner/mask/masker.ts';
 import { escapeControls } from '../../../runner/model/escape-controls.ts';
+import { quoteForBash } from '../../../runner/shell/quote.ts';
 
 /** How a program may write a value. Each takes the whole value. */
 const spellings: Readonly<Record<string, (value: string) => string>> = {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { parseRunbook } from '../../../runner/parse/parse-runbook.ts';
+import { parseRunbook } from '../../../runner/page/parse/parse-runbook.ts';
 import { planRun } from '../../../runner/plan/plan-run.ts';
 import { resolveFixture } from '../../../runner/plan/resolve-fixture.ts';
 

@@ -2,12 +2,12 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { pretty } from '../../../runner/report/pretty.ts';
+import { pretty } from '../../../runner/results/report/pretty.ts';
 import { requirePrograms } from '../../support/needs.ts';
 import { exitCode, literalText, type StepSketch } from '../../support/plan-literals.ts';
 import { expectGone, isRunning, readPid } from '../../support/processes.ts';
 import { captureLine, runSketch, runSketches, stepLines } from '../../support/run-plan.ts';
-import { print } from '../report/sample-report.ts';
+import { print } from '../results/report/sample-report.ts';
 
 beforeEach(() => requirePrograms('ps'));
 

@@ -2,8 +2,8 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { pollUntil } from '../../../runner/execute/poll.ts';
 import { runRunbooks } from '../../../runner/run/run.ts';
+import { pollUntil } from '../../../runner/shell/poll.ts';
 import { currentEnvironment } from '../../support/current-environment.ts';
 import { exitCode, literalText, sketchPlan } from '../../support/plan-literals.ts';
 import { expectGone, isWritten, readPid } from '../../support/processes.ts';

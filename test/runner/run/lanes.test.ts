@@ -1,5 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { createOrderedEmitter, runConcurrently } from '../../../runner/run/ordered-events.ts';
+import {
+  createOrderedEmitter,
+  runConcurrently,
+} from '../../../runner/run/schedule/ordered-events.ts';
 
 describe('lanes', () => {
   test('are reported one after the other, in their order, whatever the order of events', () => {

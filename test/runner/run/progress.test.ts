@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { RunProgress } from '../../../runner/run/progress.ts';
+import { RunProgress } from '../../../runner/run/schedule/progress.ts';
 
 test('says how many runbooks are done, and how long the rest takes at this pace', () => {
   let now = 0;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { ProcessorLook } from '../../../runner/run/host-pressure.ts';
-import { createThrottle } from '../../../runner/run/throttle.ts';
+import type { ProcessorLook } from '../../../runner/run/schedule/host-pressure.ts';
+import { createThrottle } from '../../../runner/run/schedule/throttle.ts';
 
 /** How many runbooks run after a minute on two processors, of which none ends. */
 function begunOn(host: { readonly stalled?: number; readonly idle: number }): number {

@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { openLibrary } from '../../../runner/incident/live/aftermath.ts';
+import { findJournal } from '../../../runner/incident/live/journal/find.ts';
 import { digestSteps, formatRecord, parseRecord, parseRunbook } from '../../../runner/index.ts';
-import { readReport } from '../../../runner/project/results/read-report.ts';
-import { runbookName } from '../../../runner/report/name.ts';
-import { openLibrary } from '../../../runner/session/aftermath.ts';
-import { findJournal } from '../../../runner/session/journal/find.ts';
+import { readReport } from '../../../runner/results/files/read-report.ts';
+import { runbookName } from '../../../runner/results/report/name.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const readSample = (name: string) => readFileSync(join(import.meta.dirname, `${name}.txt`), 'utf8');

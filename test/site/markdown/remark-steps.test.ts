@@ -9,7 +9,7 @@ import { VFile } from 'vfile';
 import { expect, test } from 'vitest';
 import { fromFenceMeta } from '../../../starlight/markdown/fence-meta.ts';
 import { remarkSteps } from '../../../starlight/markdown/remark-steps.ts';
-import { change, page, table, undo } from '../../runner/walk/walk-pages.ts';
+import { change, page, table, undo } from '../../runner/plan/walk/walk-pages.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const path = join(import.meta.dirname, '../support/sample/operations/node-care/every-kind.md.txt');

@@ -1,6 +1,6 @@
 // A reader follows only Next on the built site, and pastes what a recorded run has printed.
 import { expect, type Locator, test } from '@playwright/test';
-import { classOf } from '../../../runner/incident/index.ts';
+import { classOf } from '../../../runner/incident/log/index.ts';
 import { playRun, type Turn } from '../../promises/reader/play.ts';
 import {
   listRecordedRuns,

@@ -1,7 +1,7 @@
 // The project's runbooks as the site publishes them for the browser.
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { SiteLibrary } from '../../../runner/incident/index.ts';
+import { SiteLibrary } from '../../../runner/incident/log/index.ts';
 import { findLinked, publishPage } from '../../../runner/index.ts';
 import { project, publishedRunbooks } from './project.ts';
 

@@ -1,0 +1,90 @@
+// `runbook explain`: prints the pages of the documentation, which are included in the package.
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import pc from 'picocolors';
+import { UserError } from '../../../errors.ts';
+import { renderBlocks } from '../../../incident/screens/render-markdown.ts';
+import { closestWord } from '../../../model/closest-word.ts';
+import { parseMarkdown } from '../../../page/parse/markdown.ts';
+import { exitCodes } from '../../../system/exit-code.ts';
+import { guides } from '../../../system/guides.ts';
+import { type Io, wantsColor } from '../../../system/io.ts';
+import { manualFolder } from '../../../system/shipped-files.ts';
+
+const widestText = 100;
+
+export async function explainCommand(subject: string | undefined, io: Io): Promise<number> {
+  await io.stdout.write(subject === undefined ? listGuides(io) : show(read(subject), io));
+  return exitCodes.pass;
+}
+
+interface Page {
+  readonly title: string;
+  readonly description: string;
+  /** Markdown without front matter. */
+  readonly text: string;
+}
+
+/** The package `runbook-runner` lacks the guides that need this repository. */
+function listShippedGuides(): readonly string[] {
+  return guides.filter((path) => existsSync(join(manualFolder, `${path}.md`)));
+}
+
+function read(subject: string): Page {
+  const shipped = listShippedGuides();
+  const guide = shipped.find((path) => basename(path) === subject);
+  const codes = diagnosticCodes();
+  if (guide !== undefined) return readPage(guide);
+  if (codes.includes(subject)) return readPage(`reference/errors/${subject}`);
+  const near = closestWord(subject, [...shipped.map((path) => basename(path)), ...codes]);
+  throw new UserError(
+    `Unexpected subject \`${subject}\`, expected a guide or a diagnostic code`,
+    near === undefined ? '`runbook explain` lists the guides' : `did you mean \`${near}\`?`,
+  );
+}
+
+function diagnosticCodes(): readonly string[] {
+  return readdirSync(join(manualFolder, 'reference/errors'), { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.includes('/') && path.endsWith('.md'))
+    .map((path) => path.replace(/\.md$/, ''));
+}
+
+function readPage(path: string): Page {
+  const source = readFileSync(join(manualFolder, `${path}.md`), 'utf8');
+  const [head = ''] = /^---\n[\s\S]*?\n---\n/.exec(source) ?? [];
+  const field = (name: string): string => {
+    const value = new RegExp(`^${name}: (.*)$`, 'm').exec(head)?.[1] ?? '';
+    return value.startsWith('"') ? String(JSON.parse(value)) : value;
+  };
+  const text = source.slice(head.length).replace(/^\s*(?:<!--[\s\S]*?-->\s*)?/, '');
+  return {
+    title: field('title'),
+    description: field('description'),
+    text,
+  };
+}
+
+function listGuides(io: Io): string {
+  const { bold, dim } = pc.createColors(wantsColor(io.stdout, io.env));
+  const shipped = listShippedGuides();
+  const width = Math.max(...shipped.map((path) => basename(path).length));
+  const lines = shipped.map((path) => {
+    const { description } = readPage(path);
+    return `${bold(basename(path).padEnd(width))}  ${dim(description)}`;
+  });
+  const codes = `and ${diagnosticCodes().length} diagnostic codes, as printed by \`runbook check\``;
+  return `${[...lines, codes, '', 'next: runbook explain runbook-format'].join('\n')}\n`;
+}
+
+/** Rendered for a terminal, Markdown otherwise. */
+function show({ title, text }: Page, io: Io): string {
+  const markdown = `# ${title}\n\n${text}`;
+  if (!io.stdout.isTerminal) return markdown;
+  const lines = renderBlocks(parseMarkdown(markdown).children, {
+    width: Math.min(Math.max(40, io.stdout.columns), widestText),
+    colors: pc.createColors(wantsColor(io.stdout, io.env)),
+    steps: new Set(),
+    expectations: new Set(),
+  });
+  return `${lines.join('\n')}\n`;
+}

@@ -1,0 +1,146 @@
+// `runbook guide`: leads one person through one page, step by step.
+
+import { UserError } from '../../../errors.ts';
+import type { GuideCommandOptions } from '../../../incident/live/guide-request.ts';
+import { LeftAtStart } from '../../../incident/live/questions.ts';
+import { refuseEmptyRollback } from '../../../incident/live/rollback.ts';
+import { incidentFragment } from '../../../incident/log/link.ts';
+import { findPage, isFile } from '../../../project/alerts/alert-page.ts';
+import { localTarget } from '../../../project/config/targets.ts';
+import type { LoadedPage } from '../../../project/pages/load-pages.ts';
+import { type OpenedPages, onlyPage, openPages } from '../../../project/pages/open-pages.ts';
+import {
+  onlyOverlooked,
+  printDiagnostics,
+  summarize,
+} from '../../../project/pages/print-diagnostics.ts';
+import { removeStaleRuns } from '../../../shell/run-folder.ts';
+import { exitCodes } from '../../../system/exit-code.ts';
+import { type Io, wantsColor } from '../../../system/io.ts';
+import { guidePage } from './guide-page.ts';
+
+/** `wanted`: a file, the name of an alert, or its link. Undefined: the alert of `--alert`. */
+export async function guideCommand(
+  wanted: string | undefined,
+  given: GuideCommandOptions,
+  io: Io,
+): Promise<number> {
+  refuseWithoutTerminal(wanted, given, io);
+  const carried = readIncidentLink(wanted, given);
+  refuseContradictions({ ...given, ...carried });
+  const { path, values } = await findPage(wanted, given, io);
+  const isLive = given.fixture !== true;
+  // `--fixture` is the caller's choice of a place, so the default target does not apply.
+  const placed = { ...given, ...(!isLive && { target: localTarget }) };
+  const opened = await openPages([path], { ...placed, isLive }, io);
+  if (await refusePage(opened, io)) return exitCodes.usage;
+  const page = onlyPage(opened, path);
+  const { runbook, fixture, library } = page;
+  const stated = given.param ?? {};
+  const fromLink = Object.keys(values).filter((name) => stated[name] === undefined);
+  const options = { ...placed, ...carried, param: { ...values, ...stated }, fromLink };
+  refuseKind(page, path);
+  if (!isLive) refusePractice(page, opened);
+  if (options.rollback === true) refuseEmptyRollback(runbook);
+  await removeStaleRuns();
+  const terminal = await io.stdin.openTerminal(io.signal);
+  try {
+    return await guidePage({ opened, runbook, fixture, library, options, terminal, io });
+  } catch (error) {
+    if (!(error instanceof LeftAtStart)) throw error;
+    await terminal.print('Nothing was run.\n');
+    return exitCodes.interrupted;
+  }
+}
+
+/** A link that carries an incident goes on with it, unless its changes are to be undone. */
+function readIncidentLink(wanted: string | undefined, { undo }: GuideCommandOptions) {
+  const hash = URL.parse(wanted ?? '')?.hash;
+  return hash?.startsWith(incidentFragment) ? { incidentFragment: hash, resume: !undo } : {};
+}
+
+function refuseKind({ runbook, scenarios = [] }: LoadedPage, path: string): void {
+  // With `--fixture`, a scenario is loaded as its page.
+  if (runbook.scenario !== undefined || scenarios.some(({ scenario }) => scenario.file === path))
+    throw new UserError(
+      `Unexpected scenario \`${path}\`, expected a runbook: a scenario would break the system`,
+      `\`runbook run ${path}\` tests its page on a fixture`,
+    );
+  if (runbook.runbook !== undefined) return;
+  throw new UserError(
+    `Unexpected page \`${path}\` without a \`runbook:\` key, expected a runbook`,
+    'reference pages never run, and fixtures run only with their runbooks',
+  );
+}
+
+/** Without a fixture, the practice run would act on this host. */
+function refusePractice(page: LoadedPage, { settings }: OpenedPages): void {
+  const isForReal = page.needsScenario === true || settings.config.defaultTarget !== undefined;
+  if (page.fixture !== undefined || !isForReal) return;
+  throw new UserError(
+    `\`${page.runbook.file}\` has no fixture to practice on`,
+    'without `--fixture`, the guide works on the system at hand',
+  );
+}
+
+function refuseWithoutTerminal(
+  wanted: string | undefined,
+  { alert = 'FILE', undo, resume, rollback, from }: GuideCommandOptions,
+  io: Io,
+): void {
+  if (io.stdin.isTerminal && io.stdout.isTerminal) return;
+  const path = wanted !== undefined && isFile(wanted, io.cwd) ? wanted : `--alert ${alert}`;
+  const which = io.stdin.isTerminal ? 'standard output' : 'standard input';
+  // `run` would start at the top, and make the changes again.
+  const isPartial = undo || resume || rollback || from !== undefined;
+  throw new UserError(
+    `\`guide\` asks before each step, so it needs a terminal: ${which} is not one`,
+    isPartial
+      ? 'start it in a terminal; over SSH, use `ssh -t`'
+      : `\`runbook run ${path}\` runs without asking`,
+  );
+}
+
+function refuseContradictions({
+  fixture,
+  target,
+  resume,
+  rollback,
+  undo,
+  from,
+}: GuideCommandOptions): void {
+  const other = Object.entries({ fixture, rollback, from }).find(([, value]) => value)?.[0];
+  if (undo && other)
+    throw new UserError(
+      `\`--undo\` does not work with \`--${other}\`: it takes its steps from a journal`,
+    );
+  if (fixture !== true) return;
+  if (target !== undefined) {
+    throw new UserError(
+      `Unexpected \`--target ${target}\` with \`--fixture\`, expected only one of them`,
+    );
+  }
+  if (rollback === true) {
+    throw new UserError(
+      '`--rollback` does not work with `--fixture`: a practice run takes Rollback after the steps',
+    );
+  }
+  if (resume === true) {
+    throw new UserError(
+      '`--resume` does not work with `--fixture`: the earlier fixture was removed when its guide ended',
+    );
+  }
+}
+
+/** Refuses pages with errors. Warnings are for the page's author, unless a part of the page only seems to count. */
+async function refusePage({ diagnostics, sources }: OpenedPages, io: Io): Promise<boolean> {
+  const errors = diagnostics.filter(
+    ({ severity, code }) => severity === 'error' && !code.startsWith('check/'),
+  );
+  const shown = errors.length === 0 ? onlyOverlooked(diagnostics) : errors;
+  await printDiagnostics(shown, sources, { output: io.stderr, env: io.env });
+  if (errors.length === 0) return false;
+  const summary = summarize(errors, sources.size, wantsColor(io.stderr, io.env));
+  await io.stderr.write(`${summary}, nothing was run\n`);
+  return true;
+}

@@ -1,0 +1,54 @@
+// SQL blocks that were written for people. They may have placeholders, or be a session of psql with its output.
+
+import { hideQuotes, listStatements } from '../../../model/sql-text.ts';
+import { isPlainQuery } from '../../../page/check/changes/plain-query.ts';
+import type { ProseContext } from './from-prose.ts';
+import { type Block, type Converted, readOnlyRisk, statedRisk, unknownRisk } from './page.ts';
+import { findTemplate } from './untyped.ts';
+
+/** Matches the prompts of psql, such as `shop=# `, `shop-> ` and `shop(# `. */
+const prompt = /^[\w-]+[=(*!-]{1,2}[#>] ?/;
+const statement =
+  /^(?:\\(?![c!]\b|connect|!)|(?:select|with|show|table|explain|insert|update|delete|merge|create|alter|drop|truncate|grant|revoke|set|reset|vacuum|analyze|reindex|cluster|checkpoint|refresh|call|do|begin|commit|rollback|lock|copy|comment)\b)/i;
+
+export function fromSql(block: Block, context: ProseContext): Converted {
+  const { fence, info, content, line } = block;
+  const { placeholders, notes } = context;
+  const isSession = content.some((text) => prompt.test(text));
+  const typed = isSession ? content.filter((text) => prompt.test(text)) : content;
+  const output = isSession ? content.filter((text) => !prompt.test(text)) : [];
+  const written = typed.map((text) => text.replace(prompt, '')).join('\n');
+  if (!isComplete(written)) {
+    const message =
+      'this block does not look like complete SQL for one server, so it is not a step: make it `sql risk=…` if it is one';
+    notes.push({ line, message });
+    return { lines: [`${fence}text`, ...content, fence], steps: 0 };
+  }
+  const { code, left } = placeholders.replaceInSql(written);
+  const template = left[0] ?? findTemplate(code);
+  const restraint =
+    context.restraint ??
+    (template === undefined
+      ? undefined
+      : {
+          word: 'skip="has an unfilled template"',
+          note: `\`${template}\` is an unfilled template, so this step does not run: write it as \`:'NAME'\`, and remove \`skip=\``,
+        });
+  if (restraint !== undefined) notes.push({ line, message: restraint.note });
+  const risk = statedRisk(info) ?? (isPlainQuery(code) ? readOnlyRisk : unknownRisk);
+  const words = ['sql', risk, restraint?.word ?? []].flat().join(' ');
+  const example = output.some((text) => text.trim() !== '')
+    ? ['', 'Example output:', '', `${fence}text`, ...output, fence]
+    : [];
+  return { lines: [fence + words, ...code.split('\n'), fence, ...example], steps: 1 };
+}
+
+/** Output and omissions, such as `(1 row)` and `...`, are no statements. */
+function isComplete(code: string): boolean {
+  const statements = listStatements(code);
+  return (
+    statements.length > 0 &&
+    statements.every(({ text }) => statement.test(text)) &&
+    !/\.\.\.|^\(\d+ rows?\)$/m.test(hideQuotes(code))
+  );
+}

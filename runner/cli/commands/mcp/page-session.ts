@@ -1,0 +1,246 @@
+// One run of a page that an assistant leads. The steps come as its decisions and loops say, in one shell; each runs when
+// the assistant names it, and everything goes into a journal like that of `runbook guide`.
+
+import { UserError } from '../../../errors.ts';
+import type { Briefer } from '../../../incident/live/briefer.ts';
+import type { EarlyEnd, JournalRecorder } from '../../../incident/live/journal/recorder.ts';
+import type { LiveRun } from '../../../incident/live/live-run.ts';
+import { mayRequestUndo, undoesBeforeRetry } from '../../../incident/live/undo-notes.ts';
+import type { RunEvent } from '../../../model/event.ts';
+import type { Plan } from '../../../model/plan.ts';
+import type { Omission, StepReport } from '../../../model/report.ts';
+import type { Step } from '../../../model/runbook.ts';
+import type { RunbookResult } from '../../../run/context.ts';
+import { runPlan } from '../../../run/run-plan.ts';
+import type { StepDecision, StepTurn } from '../../../run/step-controller.ts';
+import type { Io } from '../../../system/io.ts';
+import { describeTurn, type NextStep } from './next-step.ts';
+import { type Held, StepGate } from './step-gate.ts';
+
+/** Where the run stands. */
+export interface Ahead {
+  /** Name of the step that comes next; null after the last one. */
+  readonly next: string | null;
+  /** Present if the list of steps does not tell what comes next. */
+  readonly step?: NextStep;
+  readonly early?: EarlyEnd;
+  /** The step has failed, and the latest changes have an undo. */
+  readonly canUndo?: true;
+  /** After the last step. */
+  readonly leftOut?: readonly Omission[];
+}
+
+export type StepAnswer =
+  | {
+      readonly kind: 'ran';
+      readonly report: StepReport;
+      readonly ahead: Ahead;
+      readonly isShellLost: boolean;
+    }
+  /** The page says that the block never runs. */
+  | { readonly kind: 'skipped'; readonly reason: string; readonly ahead: Ahead }
+  /** Nothing ran, because the undo of the step's failed try comes first. */
+  | { readonly kind: 'undo-first'; readonly ahead: Ahead }
+  /** Nothing ran, because the assistant has to know this first. */
+  | { readonly kind: 'new-shell'; readonly news: string }
+  | Held;
+
+interface Turn extends StepTurn {
+  readonly decide: (decision: StepDecision) => void;
+}
+
+export interface SessionOf {
+  readonly plan: Plan;
+  readonly env: Readonly<Record<string, string>>;
+  readonly live: LiveRun;
+  readonly io: Io;
+}
+
+export interface StepCall {
+  /** Aborts when the client cancels the call. */
+  readonly signal: AbortSignal;
+  readonly onAttempt: (text: string) => void;
+}
+
+export class PageSession {
+  readonly journal: string;
+  readonly steps: readonly Step[];
+  readonly gate: StepGate;
+  readonly warnings: readonly string[];
+  /** Whether each step simply follows the one above it. */
+  readonly #isStraight: boolean;
+  readonly #briefer: Briefer;
+  readonly #record: JournalRecorder;
+  readonly #ended = new AbortController();
+  readonly #done: Promise<RunbookResult>;
+  /** The lock ends with the last step, because an assistant may never call `end_run`. */
+  readonly #aftermath: Promise<readonly string[]>;
+  /** The step that waits for the assistant; undefined after the last one. */
+  #turn: Promise<Turn | undefined>;
+  #offer: (turn: Turn | undefined) => void = () => undefined;
+  #lastRun: Turn | undefined;
+  #work: Promise<unknown> | undefined;
+  #onAttempt: StepCall['onAttempt'] | undefined;
+  /** The step at which the run was ended, if any was left. */
+  #leftAt: string | undefined;
+  #wasInStep = false;
+
+  constructor({ plan, env, live, io }: SessionOf) {
+    const { steps, variables } = live;
+    this.#isStraight = !steps.some(({ decision, each, undo }) => decision ?? each ?? undo);
+    this.steps = steps;
+    this.journal = live.journal.path;
+    this.warnings = live.listWarnings();
+    this.gate = new StepGate({ plan, variables, cwd: io.cwd });
+    this.#briefer = live.briefer;
+    this.#record = live.recorder;
+    this.#turn = this.#awaitTurn();
+    this.#done = runPlan(plan, {
+      env,
+      masker: variables.masker,
+      signal: AbortSignal.any([io.signal, this.#ended.signal]),
+      emit: (event) => this.#onEvent(event),
+      onHalt: this.#record.halt,
+      onBind: this.#briefer.bind,
+      lead: (turn) =>
+        new Promise((decide) => {
+          this.#briefer.noteVisit(turn);
+          if (this.#ended.signal.aborted) this.#stop({ ...turn, decide });
+          else this.#offer({ ...turn, decide });
+        }),
+    }).finally(() => this.#offer(undefined));
+    this.#aftermath = Promise.allSettled([this.#done]).then(([{ status }]) => {
+      const isCompleted = status === 'fulfilled' && this.#leftAt === undefined;
+      const early = this.#wasInStep ? 'interrupted' : 'quit';
+      const how = isCompleted ? 'completed' : early;
+      return live.end({ how, step: this.#leftAt, early: this.#record.early });
+    });
+    // A failure shows at the next call.
+    this.#aftermath.catch(() => undefined);
+  }
+
+  /** Runs the step if it is the next one. May be called again after a failure. */
+  async run(name: string, { signal, onAttempt }: StepCall): Promise<StepAnswer> {
+    return await this.#alone(async () => {
+      const turn = await this.#expect(name);
+      const { step } = turn;
+      if (step.skipReason !== undefined) {
+        const reason = step.skipReason;
+        return { kind: 'skipped', reason, ahead: await this.#skip(turn, reason) };
+      }
+      if (turn === this.#lastRun && undoesBeforeRetry(turn)) {
+        this.#record.pass(turn, { reason: 'To try again', request: 'retry' });
+        await this.#goOn(turn, { kind: 'go-on', request: 'retry' });
+        return { kind: 'undo-first', ahead: await this.ahead() };
+      }
+      const brief = await this.#briefer.brief(turn, true);
+      if (signal.aborted || this.#ended.signal.aborted)
+        throw new UserError('The call was canceled; nothing has run');
+      if (brief.news !== undefined && brief.isSurprising) {
+        this.gate.withdraw();
+        return { kind: 'new-shell', news: brief.news };
+      }
+      const held = await this.gate.hold(turn, brief);
+      if (held !== undefined) return held;
+      this.#onAttempt = onAttempt;
+      this.#lastRun = turn;
+      const { report, isShellLost } = await this.#record.run(turn, () => turn.run({ signal }));
+      if (report.outcome === 'pass') await this.#goOn(turn, { kind: 'go-on' });
+      return { kind: 'ran', report, isShellLost, ahead: await this.ahead() };
+    });
+  }
+
+  /** Leaves the step out, or leaves it behind after a failure. */
+  async skip(name: string, reason: string): Promise<Ahead> {
+    return await this.#alone(async () => await this.#skip(await this.#expect(name), reason));
+  }
+
+  /** Makes the undos of the latest changes the next steps. The page ends after them. */
+  async undo(reason: string): Promise<Ahead> {
+    return await this.#alone(async () => {
+      const turn = await this.#turn;
+      if (turn === undefined || !mayRequestUndo(turn, turn === this.#lastRun))
+        throw new UserError(
+          'No change can be undone at this step',
+          `after \`end_run\`, a person can undo the whole run with \`runbook guide PAGE --undo --journal ${this.journal}\``,
+        );
+      this.gate.withdraw();
+      this.#record.pass(turn, { reason, request: 'undo' });
+      await this.#goOn(turn, { kind: 'go-on', request: 'undo' });
+      return await this.ahead();
+    });
+  }
+
+  async ahead(): Promise<Ahead> {
+    const turn = await this.#turn;
+    const leftOut = turn === undefined && (await this.#done).report.leftOut;
+    const { early } = this.#record;
+    return {
+      next: turn?.step.id ?? null,
+      ...(turn && !this.#isStraight && { step: describeTurn(turn, this.gate) }),
+      ...(early && { early }),
+      ...(turn && turn === this.#lastRun && mayRequestUndo(turn, true) && { canUndo: true }),
+      ...(leftOut && { leftOut }),
+    };
+  }
+
+  /** Stops the step that is running, and runs no other, not even Teardown. Resolves to lines about what is in effect. */
+  async end(): Promise<readonly string[]> {
+    this.#wasInStep = this.#work !== undefined;
+    this.#ended.abort();
+    await Promise.allSettled([this.#work]);
+    this.gate.withdraw();
+    const turn = await this.#turn;
+    if (turn !== undefined) this.#stop(turn);
+    return await this.#aftermath;
+  }
+
+  #stop({ step, decide }: Turn): void {
+    this.#leftAt ??= step.id;
+    decide({ kind: 'stop', reason: 'The assistant ended the run' });
+  }
+
+  #onEvent(event: RunEvent): void {
+    if (event.kind === 'attempt-finished' && event.reason !== undefined)
+      this.#onAttempt?.(`attempt ${event.attempt} failed`);
+    if (event.kind === 'step-revised') this.#record.revise(event.report);
+  }
+
+  #awaitTurn(): Promise<Turn | undefined> {
+    return new Promise((resolve) => {
+      this.#offer = resolve;
+    });
+  }
+
+  /** Two calls at once would run in an order that nobody chose. */
+  async #alone<T>(work: () => Promise<T>): Promise<T> {
+    if (this.#work !== undefined) throw new UserError('A step of this run is still running');
+    const running = work();
+    this.#work = running;
+    try {
+      return await running;
+    } finally {
+      this.#work = undefined;
+    }
+  }
+
+  async #expect(name: string): Promise<Turn> {
+    const turn = await this.#turn;
+    if (turn?.step.id === name) return turn;
+    const next = turn === undefined ? 'the page is done' : `the next step is \`${turn.step.id}\``;
+    throw new UserError(`Unexpected step \`${name}\`: ${next}`);
+  }
+
+  async #skip(turn: Turn, reason: string): Promise<Ahead> {
+    this.gate.withdraw();
+    this.#record.pass(turn, { reason });
+    await this.#goOn(turn, { kind: 'skip', reason });
+    return await this.ahead();
+  }
+
+  async #goOn(turn: Turn, decision: StepDecision): Promise<void> {
+    this.#turn = this.#awaitTurn();
+    turn.decide(decision);
+    await this.#turn;
+  }
+}

@@ -1,0 +1,128 @@
+// `runbook update`: runs the pages and replaces samples that no longer match with the observed output.
+
+import { resolve } from 'node:path';
+import { withLiveRuns } from '../../../incident/live/unattended-runs.ts';
+import type { Masker } from '../../../mask/masker.ts';
+import type { Plan } from '../../../model/plan.ts';
+import { type RunbookReport, type StepReport, waitsForPerson } from '../../../model/report.ts';
+import { stepKey } from '../../../model/route.ts';
+import { OpenedRecord } from '../../../project/results/open-record.ts';
+import {
+  type PreparedRuns,
+  type PrepareOptions,
+  prepareRuns,
+} from '../../../project/runs/prepare-runs.ts';
+import type { PlanRunner } from '../../../run/context.ts';
+import { removeStaleRuns } from '../../../shell/run-folder.ts';
+import { exitCodes } from '../../../system/exit-code.ts';
+import { type Io, wantsColor } from '../../../system/io.ts';
+import { FileUpdate, filesOfPlan } from './file-update.ts';
+import { readPageFile, refuseReadOnly } from './page-file.ts';
+import { formatPage, formatStops, formatTotals, type PageOutcome } from './print-update.ts';
+import { runPage } from './run-page.ts';
+
+export interface UpdateCommandOptions extends PrepareOptions {
+  /** Also adds samples to steps that have none. Default false. */
+  readonly add?: boolean;
+  /** Writes nothing, and exits with 1 if there are changes to write. Default false. */
+  readonly check?: boolean;
+  /** Writes nothing. Default false. */
+  readonly dryRun?: boolean;
+}
+
+export async function updateCommand(
+  paths: readonly string[],
+  options: UpdateCommandOptions,
+  io: Io,
+): Promise<number> {
+  const isWriting = options.check !== true && options.dryRun !== true;
+  const files = new Map<string, FileUpdate>();
+  const prepared = await prepareRuns(paths, options, io, async (plans) => {
+    for (const [path, sha256] of new Map(plans.flatMap((plan) => [...filesOfPlan(plan)]))) {
+      const file = await readPageFile(path, resolve(io.cwd, path), sha256);
+      const isPage = plans.some(({ runbook }) => runbook.file === path);
+      if (isWriting && isPage) await refuseReadOnly(file);
+      // `--step` names a step of the page; no step of another file has an empty id.
+      const only = options.step !== undefined && { only: isPage ? options.step : '' };
+      files.set(path, new FileUpdate(file, { ...only, adds: options.add === true }));
+    }
+  });
+  if (typeof prepared === 'number') return prepared;
+  await removeStaleRuns();
+  const color = wantsColor(io.stdout, io.env);
+  const outcomes: PageOutcome[] = [];
+  const reports: RunbookReport[] = [];
+  const done = new Set<string>();
+  for (const [page, plans] of Map.groupBy(prepared.plans, ({ runbook }) => runbook.file)) {
+    if (io.signal.aborted) break;
+    const ran = await withLiveRuns(prepared.opened, options, io, (runPlan) =>
+      runAndSettle(plans, files, { ...prepared, runPlan }, io),
+    );
+    reports.push(...ran);
+    done.add(page);
+    const left = prepared.plans.filter(({ runbook }) => !done.has(runbook.file));
+    const needed = new Set(left.flatMap((plan) => [...filesOfPlan(plan).keys()]));
+    for (const [path, update] of files) {
+      // A sample is written only after all runs that it must hold for.
+      if (needed.has(path) && !io.signal.aborted) continue;
+      if (needed.has(path)) update.ended({ refusal: 'Interrupted' }, []);
+      files.delete(path);
+      if (!done.has(path) && !update.hasNews) continue;
+      const outcome = await update.finish(isWriting);
+      outcomes.push(outcome);
+      await io.stdout.write(formatPage(outcome, color));
+    }
+  }
+  await io.stdout.write(formatStops(reports, color));
+  await io.stdout.write(formatTotals(outcomes, { isWritten: isWriting, color }));
+  const code = endOf(outcomes, options, io);
+  return code === exitCodes.pass && reports.some(waitsForPerson) ? exitCodes.handOver : code;
+}
+
+/** Runs the plans of one page, and gives each step to the update of the file that has it. */
+async function runAndSettle(
+  plans: readonly Plan[],
+  files: ReadonlyMap<string, FileUpdate>,
+  { env, gate, opened, runPlan }: PreparedRuns & { readonly runPlan: PlanRunner },
+  io: Io,
+): Promise<readonly RunbookReport[]> {
+  const maskers = new Set<Masker>();
+  const met = new Set(plans.map(({ runbook }) => runbook.file));
+  // A run goes on where a test would have ended, so only its failures count.
+  const record = await OpenedRecord.open(opened.settings, plans, { isPartial: true }, io);
+  // The report of a step whose sample is replaced says that it passed.
+  const mismatched = new Set<string>();
+  const context = { env, signal: io.signal, gate, runPlan, onStep: () => undefined };
+  const ran = await runPage(plans, context, async (tried) => {
+    if (tried.verdict.outcome === 'fail') mismatched.add(stepKey(tried.phase.file, tried.step));
+    maskers.add(tried.masker);
+    met.add(tried.phase.file);
+    return (await files.get(tried.phase.file)?.settle(tried)) ?? { verdict: tried.verdict };
+  });
+  for (const path of met) files.get(path)?.ended(ran, maskers);
+  for (const [at, plan] of plans.entries()) {
+    const report = ran.reports[at];
+    if (report) await record?.keep(plan, markMismatches(report, mismatched));
+  }
+  await record?.close();
+  return ran.reports;
+}
+
+function markMismatches(report: RunbookReport, mismatched: ReadonlySet<string>): RunbookReport {
+  const hasFailed = (step: StepReport): boolean => mismatched.has(stepKey(step.file, step));
+  if (!report.steps.some(hasFailed)) return report;
+  const steps = report.steps.map((step) =>
+    hasFailed(step) ? { ...step, outcome: 'fail' as const } : step,
+  );
+  return { ...report, outcome: 'fail', steps };
+}
+
+function endOf(outcomes: readonly PageOutcome[], { check }: UpdateCommandOptions, io: Io): number {
+  if (io.signal.aborted) return exitCodes.interrupted;
+  if (outcomes.some(({ refusal, isHeldBack }) => refusal !== undefined && !isHeldBack))
+    return exitCodes.error;
+  if (outcomes.some(({ decisions, isHeldBack }) => decisions.length > 0 || isHeldBack))
+    return exitCodes.fail;
+  const wouldChange = outcomes.some(({ before, after }) => before !== after);
+  return check === true && wouldChange ? exitCodes.fail : exitCodes.pass;
+}

@@ -1,0 +1,132 @@
+// Says what a live run has left behind: the changes that are in effect, and the commands that go on or take them back.
+
+import { allSteps } from '../../model/outline.ts';
+import type { Runbook, Step } from '../../model/runbook.ts';
+import type { Library } from '../../plan/library.ts';
+import { resolveTarget } from '../../project/config/targets.ts';
+import { findPageUrl } from '../../project/pages/page-url.ts';
+import { count } from '../../results/report/format-time.ts';
+import { safeLine } from '../../results/report/safe-lines.ts';
+import { listRefusedClasses } from '../../run/consent.ts';
+import { createPageProgram } from '../../run/walk.ts';
+import { quoteWord } from '../log/command.ts';
+import { toIncident } from '../log/journal.ts';
+import { PageLibrary } from '../log/library.ts';
+import { encodeIncident } from '../log/link.ts';
+import { Replay } from '../log/replay.ts';
+import { shareIncident } from '../log/share.ts';
+import { listChangesInEffect, listUndoneSteps, nameChange } from './journal/changes.ts';
+import type { StoredJournal } from './journal/file.ts';
+import { restoreChanges } from './journal/restore-changes.ts';
+import type { LiveRequest } from './live-request.ts';
+import { stepsToUndo } from './rollback.ts';
+import { describeLackOfUndo } from './undo-notes.ts';
+
+/** Returns paragraphs of lines, with an empty line above each. A line that begins with spaces must not be wrapped. */
+export async function describeAftermath(
+  request: LiveRequest,
+  journal: StoredJournal,
+): Promise<readonly string[]> {
+  if (request.options.fixture) return [];
+  const paragraphs = [
+    ...describeChanges(request, journal),
+    ...(await describeContinuation(request, journal)),
+  ];
+  return paragraphs.flatMap((lines) => ['', ...lines.map(safeLine)]);
+}
+
+const overtaken =
+  'The changes before one that cannot be undone should stay: their undos expect the state before it.';
+
+type Paragraphs = readonly (readonly string[])[];
+
+function describeChanges(request: LiveRequest, journal: StoredJournal): Paragraphs {
+  const { plan, place, options } = request;
+  const entries = listChangesInEffect(journal);
+  if (entries.length === 0)
+    return listUndoneSteps(journal).length > 0 ? [['No change is in effect any more.']] : [];
+  const program = createPageProgram({ ...plan, undoneSteps: allSteps(plan.runbook) });
+  const changes = restoreChanges(plan, program, journal);
+  const steps = new Map(changes.map((change) => [change.at, program.findChange(change)]));
+  const where = plan.target ? ` on \`${place}\`` : '';
+  const list = [
+    `${count(entries.length, 'change')} ${entries.length === 1 ? 'is' : 'are'} in effect${where}:`,
+    ...entries.toReversed().map((entry) => {
+      const lack = options.rollback ? '' : describeLackOfUndo(steps.get(entry.change?.at ?? -1));
+      return `• ${nameChange(entry)}${lack}`;
+    }),
+  ];
+  if (options.rollback) return [list];
+  const listUndos = (isOvertaken: boolean) =>
+    changes
+      .filter(({ caveat }) => (caveat === 'overtaken') === isOvertaken)
+      .flatMap(({ at }) => steps.get(at)?.undo ?? []);
+  const rollback = options.undo ? [] : stepsToUndo(plan.runbook);
+  const offer = (text: string, mode: string, needed: readonly Step[]): Paragraphs =>
+    needed.length === 0 ? [] : [[text], [writeCommand(request, journal, mode, needed)]];
+  return [
+    list,
+    ...(listUndos(true).length > 0 ? [[overtaken]] : []),
+    ...offer('To undo the changes, newest first:', '--undo', listUndos(false)),
+    ...offer('To undo the changes with the section Rollback:', '--resume --rollback', rollback),
+  ];
+}
+
+async function describeContinuation(
+  request: LiveRequest,
+  journal: StoredJournal,
+): Promise<Paragraphs> {
+  const { plan, options } = request;
+  const close = journal.entries.at(-1);
+  if (close?.kind !== 'close' || close.how === 'completed' || options.undo) return [];
+  const mode = options.rollback ? '--resume --rollback' : '--resume';
+  const steps = plan.phases.flatMap((phase) => phase.steps);
+  const link = options.rollback ? undefined : await linkJournal(request, journal);
+  return [
+    ['To continue:'],
+    [writeCommand(request, journal, mode, steps)],
+    ...(link ? [['A colleague can go on in a browser:'], [`    ${link}`]] : []),
+  ];
+}
+
+/** It names the journal, because a later run would be the newest one, and it allows what the policy would refuse. */
+function writeCommand(
+  { plan, opened, options }: LiveRequest,
+  { path }: StoredJournal,
+  mode: string,
+  steps: readonly Step[],
+): string {
+  const target = plan.target && resolveTarget(plan.target.name, opened.settings.config);
+  const isLocalByChoice = !target && opened.settings.config.defaultTarget !== undefined;
+  const refused = target ? listRefusedClasses(steps, target) : [];
+  const words = [
+    `runbook guide ${quoteWord(plan.runbook.file)}`,
+    ...(target ? [`--target ${quoteWord(target.name)}`] : []),
+    ...(isLocalByChoice ? ['--target local'] : []),
+    mode,
+    ...refused.map((name) => `--allow ${name}`),
+    ...(options.config === undefined ? [] : [`--config ${quoteWord(options.config)}`]),
+    `--journal ${quoteWord(path)}`,
+  ];
+  return `    ${words.join(' ')}`;
+}
+
+/** Returns undefined if the config does not say where a site with our plugin publishes the page. */
+async function linkJournal(
+  { plan: { runbook }, opened, io }: LiveRequest,
+  journal: StoredJournal,
+): Promise<string | undefined> {
+  const { alerts } = opened.settings.config;
+  const url = findPageUrl(runbook, opened, io.cwd);
+  if (!url || (alerts && 'generator' in alerts && alerts.generator !== 'starlight'))
+    return undefined;
+  const page = opened.pages.find((each) => each.runbook.file === runbook.file);
+  const pages = openLibrary(page?.runbook ?? runbook, page?.library);
+  return url.href + (await encodeIncident(shareIncident(new Replay(pages, toIncident(journal)))));
+}
+
+/** Returns the page and those that its rows lead to. */
+export function openLibrary(runbook: Runbook, library: Library | undefined): PageLibrary {
+  const linked = [...(library?.pages.values() ?? [])];
+  return new PageLibrary([...linked, runbook], library?.links ?? new Map());
+}

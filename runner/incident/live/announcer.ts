@@ -1,0 +1,81 @@
+// Tells the team's chat when a live run begins to change its target, and when that run ends. A chat that does not answer
+// never holds up a step.
+import { isUserError } from '../../errors.ts';
+import type { Step } from '../../model/runbook.ts';
+import type { ChatConfig } from '../../project/config/runbook-config.ts';
+import { safeLine } from '../../results/report/safe-lines.ts';
+import { chats, formatRequest, type Style } from '../../system/chat/chats.ts';
+import type { Journal } from '../log/journal.ts';
+import { listChangesInEffect, nameChange } from './journal/changes.ts';
+import { describeOutcome } from './journal/outcome.ts';
+import { readProgress } from './journal/progress.ts';
+import type { LiveRequest } from './live-request.ts';
+
+/** A message names this many changes, and counts the others. */
+const changesMax = 10;
+
+export class Announcer {
+  readonly #chat: ChatConfig;
+  readonly #request: LiveRequest;
+  readonly #journal: Journal;
+  /** Resolves to the reason why the start was not posted, if there is one. */
+  #start: Promise<string | undefined> | undefined;
+
+  constructor(chat: ChatConfig, request: LiveRequest, journal: Journal) {
+    this.#chat = chat;
+    this.#request = request;
+    this.#journal = journal;
+  }
+
+  /** Only the first change of the run is announced. */
+  announceStart({ id }: Step): void {
+    const { undo, rollback } = this.#request.options;
+    const verb = undo || rollback ? 'began to take back' : 'started';
+    this.#start ??= this.#post((style) => [
+      this.#describeRun(verb, style),
+      `Its first change is ${style.quote(id)}.`,
+    ]);
+  }
+
+  /** Resolves to one sentence for each message that the chat has not got. A run without a change posts nothing. */
+  async announceEnd(): Promise<readonly string[]> {
+    if (this.#start === undefined) return [];
+    const ofStart = await this.#start;
+    const changes = listChangesInEffect(this.#journal).toReversed().map(nameChange);
+    const rest = changes.length > changesMax ? [`and ${changes.length - changesMax} more`] : [];
+    const inEffect = [...changes.slice(0, changesMax), ...rest].join(', ') || 'none';
+    const ofEnd = await this.#post((style) => [
+      this.#describeRun('ended', style),
+      style.prose(safeLine(`Changes in effect: ${inEffect}`)),
+      style.prose(safeLine(`Outcome: ${describeOutcome(this.#journal)}`).slice(0, 500)),
+    ]);
+    return Object.entries({ start: ofStart, end: ofEnd }).flatMap(([what, reason]) =>
+      reason === undefined ? [] : `The chat was not told of the ${what} of this run: ${reason}`,
+    );
+  }
+
+  #describeRun(verb: string, { bold, prose, quote }: Style): string {
+    const { title, target } = this.#journal.start;
+    const { who, host } = readProgress(this.#journal).witness;
+    const person = prose(safeLine(`${who} on ${host}`));
+    return `${person} ${verb} ${bold(prose(safeLine(title)))} on ${quote(target)}.`;
+  }
+
+  async #post(write: (style: Style) => readonly string[]): Promise<string | undefined> {
+    const [{ openWebhook }, { postMessage }] = await Promise.all([
+      import('../../system/chat/webhook.ts'),
+      import('../../system/chat/post.ts'),
+    ]);
+    const { folder } = this.#request.opened.settings;
+    try {
+      const { webhook: given, format: stated } = this.#chat;
+      const { format, ...webhook } = openWebhook(given, stated, 'chat.webhook', folder);
+      const { style, mostCharacters } = chats[format];
+      const text = write(style).join('\n').slice(0, mostCharacters);
+      return (await postMessage(webhook, formatRequest({ text }, format)))?.reason;
+    } catch (error) {
+      if (isUserError(error)) return error.message;
+      throw error;
+    }
+  }
+}

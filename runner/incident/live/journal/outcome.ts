@@ -1,0 +1,53 @@
+// Says in one phrase how the run of a journal has ended.
+
+import { count } from '../../../results/report/format-time.ts';
+import type { Journal } from '../../log/journal.ts';
+import { listChangesInEffect, listUndoneSteps, splitUndoRuns } from './changes.ts';
+import { readStepStatuses } from './step-history.ts';
+
+export function describeOutcome(journal: Journal): string {
+  const { forward, undoing } = splitUndoRuns(journal);
+  // An undo only begins once the run is over.
+  const open =
+    undoing.entries.length > 0
+      ? 'killed'
+      : 'not finished: the run was killed, or is still going on';
+  const end = describeEnd(forward) ?? open;
+  const undone = listUndoneSteps(journal).length;
+  if (undone === 0) return end;
+  const left = listChangesInEffect(journal).length;
+  return left === 0
+    ? `${end}; all changes were undone`
+    : `${end}; ${count(undone, 'change')} undone, ${left} in effect`;
+}
+
+function describeEnd(journal: Journal): string | undefined {
+  const close = journal.entries.findLast(({ kind }) => kind === 'close' || kind === 'resume');
+  if (close?.kind !== 'close') return undefined;
+  const { early, how, step } = close;
+  if (early !== undefined)
+    return `${early.kind === 'fail' ? 'gave up' : 'handed over'} at \`${early.step}\`: ${early.reason}`;
+  const where = step === undefined ? '' : ` at \`${step}\``;
+  switch (how) {
+    case 'completed':
+      return describeCompletion(journal);
+    case 'failed':
+    case 'interrupted':
+      return `${how}${where}`;
+    case 'quit':
+      return `quit before the end${where && `,${where}`}`;
+    case undefined:
+      return 'closed in a browser';
+  }
+}
+
+/** A run has only completed its page if it has left no step behind that did not pass. */
+function describeCompletion(journal: Journal): string {
+  const open = [...readStepStatuses(journal).values()].filter(({ outcome }) => outcome !== 'pass');
+  const skipped = open.filter(({ outcome }) => outcome === 'skip').length;
+  const parts = [
+    ...(open.length > skipped ? [`${count(open.length - skipped, 'step')} did not pass`] : []),
+    ...(skipped > 0 ? [`it skipped ${count(skipped, 'step')}`] : []),
+  ];
+  return parts.length === 0 ? 'completed' : `reached the end, but ${parts.join(' and ')}`;
+}

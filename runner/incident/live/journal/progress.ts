@@ -1,0 +1,30 @@
+// Says how far the run of a journal has come, and who has written to it last.
+
+import type { Witness } from '../../log/entries.ts';
+import type { Journal } from '../../log/journal.ts';
+import { readStepStatuses } from './step-history.ts';
+
+export interface Progress {
+  /** The last process that wrote to the journal. */
+  readonly witness: Witness;
+  /** The steps that have passed, were skipped, or were left as they are. */
+  readonly done: ReadonlySet<string>;
+  /** The step that was begun, and whose result is unknown. */
+  readonly inFlight: string | undefined;
+  /** No step is left. */
+  readonly isComplete: boolean;
+}
+
+export function readProgress(journal: Journal): Progress {
+  const { start, entries } = journal;
+  const witnesses = entries.flatMap((entry) => (entry.kind === 'resume' && entry.witness) || []);
+  const statuses = [...readStepStatuses(journal)];
+  const done = statuses.filter(([, { outcome, isLeft }]) => outcome === 'pass' || isLeft);
+  const open = statuses.findLast(([, { outcome, isLeft }]) => outcome === 'unknown' && !isLeft);
+  return {
+    witness: witnesses.at(-1) ?? start.witness,
+    done: new Set(done.map(([name]) => name)),
+    inFlight: open?.[0],
+    isComplete: entries.some((entry) => entry.kind === 'close' && entry.how === 'completed'),
+  };
+}

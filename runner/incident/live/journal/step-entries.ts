@@ -1,0 +1,17 @@
+// The entries of a journal that are about a step.
+
+import type { EntryOf } from '../../log/entries.ts';
+import type { Journal } from '../../log/journal.ts';
+import type { StepPlace } from '../../screens/step-place.ts';
+
+export type StepEntry = EntryOf<'copy' | 'result'> & StepPlace;
+
+/** Stands for a value that a journal does not have, because it is a secret or may be one. */
+export const withheld = '[withheld]';
+
+/** Each gets a `page` if it is on another one than the journal's first. */
+export function listStepEntries({ start, entries }: Journal): readonly StepEntry[] {
+  return entries
+    .filter((entry) => entry.kind === 'copy' || entry.kind === 'result')
+    .map((entry) => ({ ...entry, page: entry.file === start.file ? undefined : entry.file }));
+}

@@ -1,0 +1,106 @@
+// What a journal says about each step: how it ended last, and how often it was begun.
+
+import type { Step } from '../../../model/runbook.ts';
+import type { Outcome } from '../../../model/verdict.ts';
+import type { Journal } from '../../log/journal.ts';
+import { isNear, nameOf, type StepPlace } from '../../screens/step-place.ts';
+import { listStepEntries } from './step-entries.ts';
+
+export interface StepStatus {
+  readonly place: StepPlace;
+  /** Of its last run; `unknown` if that has no end; `skip` if it never ran. */
+  readonly outcome: Outcome | 'unknown';
+  /** Why it did not pass. */
+  readonly reason?: string | undefined;
+  /** The run has gone on without it. */
+  readonly isLeft?: true;
+  /** The reason that was given for skipping it, or for going on after it. */
+  readonly excuse?: string | undefined;
+  /** When each of its runs began. */
+  readonly begunAt: readonly string[];
+}
+
+/** By `nameOf`. */
+export function readStepStatuses(journal: Journal): ReadonlyMap<string, StepStatus> {
+  const all = new Map<string, StepStatus>();
+  for (const entry of listStepEntries(journal)) {
+    const name = nameOf(entry);
+    const before = all.get(name) ?? { place: entry, outcome: 'skip', begunAt: [] };
+    const { place, begunAt } = before;
+    if (entry.kind === 'copy')
+      all.set(name, { place, outcome: 'unknown', begunAt: [...begunAt, entry.at] });
+    else if (entry.outcome !== 'skip') {
+      const outcome = entry.outcome === 'unjudged' ? 'error' : entry.outcome;
+      // A reader may give a result without having copied the command.
+      const times = begunAt.length > 0 ? begunAt : [entry.at];
+      all.set(name, { place, outcome, begunAt: times, reason: entry.reason });
+    } else if (entry.request !== 'retry')
+      all.set(name, { ...before, isLeft: true, excuse: entry.reason });
+  }
+  return all;
+}
+
+/** By step, those of this page and round. Of a loop that has ended, the first round that did not hold counts. */
+export function statusesNear(
+  all: ReadonlyMap<string, StepStatus>,
+  here: StepPlace,
+): ReadonlyMap<string, StepStatus> {
+  const near = new Map<string, StepStatus>();
+  for (const status of all.values()) {
+    const { place } = status;
+    if (isNear(place, here) && (near.get(place.step)?.outcome ?? 'pass') === 'pass')
+      near.set(place.step, status);
+  }
+  return near;
+}
+
+const outcomes = {
+  pass: 'passed',
+  fail: 'failed',
+  error: 'could not be judged',
+  skip: 'was skipped',
+  unknown: 'was started, but its result is unknown',
+} as const;
+
+/** Completes *The step …*. */
+export function describeStatus({ outcome, reason, excuse }: StepStatus): string {
+  const why = reason === undefined ? '' : `: ${reason}`;
+  return `${outcomes[outcome]}${why}${excuse === undefined ? '' : ` (reason given: ${excuse})`}`;
+}
+
+/** One sentence; undefined if the step was never begun. `where`: such as *in this run*. */
+export function describeRuns(status: StepStatus | undefined, where: string): string | undefined {
+  const at = status?.begunAt.at(-1);
+  if (status === undefined || at === undefined) return undefined;
+  const { length } = status.begunAt;
+  const when = `${length === 1 ? '' : `${length} times, last `}at ${at.replace(/\.\d+/, '')}`;
+  const end =
+    status.outcome === 'unknown' ? 'its result is unknown' : `it ${outcomes[status.outcome]}`;
+  return `This step already ran ${where}, ${when}; ${end}.`;
+}
+
+/** Blocks that the page itself skips are no checks. */
+export function describeAbove(
+  above: readonly Step[],
+  all: ReadonlyMap<string, StepStatus>,
+  here: StepPlace,
+): readonly string[] {
+  const statuses = statusesNear(all, here);
+  const steps = above.filter(({ skipReason }) => skipReason === undefined);
+  const notRun = steps.filter(({ id }) => !statuses.has(id)).map(({ id }) => `\`${id}\``);
+  const told = new Set(steps.map(({ id }) => statuses.get(id)));
+  // The way here has led through other sections, pages and rounds.
+  const elsewhere = [...all].filter(([name, status]) => {
+    const isAside = [here, status.place].some(({ routed, each }) => routed ?? each);
+    return isAside && status.outcome !== 'pass' && !told.has(status) && name !== nameOf(here);
+  });
+  return [
+    ...elsewhere.map(([name, one]) => `Earlier in this run, \`${name}\` ${describeStatus(one)}.`),
+    ...(notRun.length === 0 ? [] : [`Above this step, not run: ${notRun.join(', ')}.`]),
+    ...steps.flatMap(({ id }) => {
+      const status = statuses.get(id);
+      if (status === undefined || status.outcome === 'pass') return [];
+      return [`Above this step, \`${nameOf(status.place)}\` ${describeStatus(status)}.`];
+    }),
+  ];
+}

@@ -1,0 +1,232 @@
+// A live run, whoever gives its orders. It locks the page on the target and keeps the journal, and at its end it says
+// which changes are in effect and how to take them back.
+import { relative, resolve } from 'node:path';
+import { isHostTrouble } from '../../errors.ts';
+import type { Masker } from '../../mask/masker.ts';
+import { maskerOf } from '../../mask/plan-masker.ts';
+import { mayChange, type Plan } from '../../model/plan.ts';
+import type { Step } from '../../model/runbook.ts';
+import { classOf } from '../../model/step-class.ts';
+import { environmentOf } from '../../project/runs/prepare-runs.ts';
+import { safeLine } from '../../results/report/safe-lines.ts';
+import { describeRefusal, findRefusedStep } from '../../run/consent.ts';
+import { listPageSteps } from '../../run/values/injection-guard.ts';
+import type { EntryOf, Start, Witness } from '../log/entries.ts';
+import { describeAftermath } from './aftermath.ts';
+import { Announcer } from './announcer.ts';
+import { Briefer } from './briefer.ts';
+import { listChangesInEffect, nameChange } from './journal/changes.ts';
+import { JournalWriter, newJournalPath, otherRunsOf } from './journal/file.ts';
+import type { Found } from './journal/find.ts';
+import { JournalRecorder } from './journal/recorder.ts';
+import { stepDigests } from './journal/step-digests.ts';
+import type { LiveRequest } from './live-request.ts';
+import { PageLock } from './page-lock.ts';
+import { Variables } from './variables.ts';
+import { witnessOf } from './witness.ts';
+
+export type LiveEnd = Omit<EntryOf<'close'>, 'kind' | 'at'>;
+
+export class LiveRun {
+  readonly journal: JournalWriter;
+  readonly variables: Variables;
+  readonly briefer: Briefer;
+  readonly recorder: JournalRecorder;
+  /** The steps of the page itself, in run order. */
+  readonly steps: readonly Step[];
+  hasEnded = false;
+  readonly #request: LiveRequest;
+  readonly #announcer: Announcer | undefined;
+  readonly #lock: PageLock | undefined;
+
+  /** Throws a `UserError` if somebody else is running the page on the target. */
+  static async begin(request: LiveRequest): Promise<LiveRun> {
+    const { plan, opened, lead, io } = request;
+    const masker = maskerOf(plan, environmentOf(opened, io));
+    const own = witnessOf(plan, io);
+    const witness = lead === 'assistant' ? { ...own, who: `assistant of ${own.who}` } : own;
+    const lock = createLock(request, witness);
+    try {
+      await lock?.hold();
+      return new LiveRun(request, openWriter(request, witness), lock, masker);
+    } catch (error) {
+      await lock?.release();
+      if (error instanceof Error) error.message = masker.mask(error.message);
+      throw error;
+    }
+  }
+
+  private constructor(
+    request: LiveRequest,
+    journal: JournalWriter,
+    lock: PageLock | undefined,
+    masker: Masker,
+  ) {
+    const { plan, lead, found, options, io } = request;
+    this.#request = request;
+    this.#lock = lock;
+    this.journal = journal;
+    this.steps = listOwnSteps(plan);
+    const variables = new Variables(plan, journal, masker);
+    takeParameters(variables, plan, found);
+    this.variables = variables;
+    const { chat } = request.opened.settings.config;
+    this.#announcer = chat && plan.target && new Announcer(chat, request, journal);
+    this.briefer = new Briefer({
+      plan,
+      steps: this.steps,
+      journal,
+      variables,
+      earlier: found?.shell,
+      isUndoing: found?.isUndone === true || options.undo === true,
+      cwd: io.cwd,
+    });
+    this.recorder = new JournalRecorder({
+      journal,
+      variables,
+      briefer: this.briefer,
+      isLed: lead !== 'nobody',
+      beforeChange: async (step) => {
+        await lock?.hold();
+        if (mayChange(step, plan)) this.#announcer?.announceStart(step);
+      },
+    });
+  }
+
+  /** Returns what the lead has to know before the first step, as sentences. */
+  listWarnings(): readonly string[] {
+    const { plan, lead, options, io } = this.#request;
+    const { target, runbook } = plan;
+    const refused = target && !options.undo && findRefusedStep(plan);
+    const isLocalLock = this.#lock !== undefined && findLockPrefix(plan).length === 0;
+    const others = mayChangeAnything(plan) ? otherRunsOf(runbook.file, this.journal, io.cwd) : [];
+    const killed = others.filter(
+      (other) => other.entries.at(-1)?.kind !== 'close' && listChangesInEffect(other).length > 0,
+    );
+    return [
+      ...(refused
+        ? [`${describeRefusal(refused.step, plan, refused.step, lead !== 'assistant')}.`]
+        : []),
+      ...killed.map(
+        (other) =>
+          `The run of \`${other.path}\` has no end, and its changes are in effect: ${listChangesInEffect(other).map(nameChange).join(', ')}. \`guide\` can \`--resume\` or \`--undo\` it, with that \`--journal\`.`,
+      ),
+      ...(isLocalLock
+        ? [
+            `The page is locked on this computer only, because \`${target?.name}\` has neither \`shell\` nor \`lock\`.`,
+          ]
+        : []),
+    ];
+  }
+
+  /** Ends the journal and gives up the lock. Resolves to lines about the changes in effect, and about what can be done now. */
+  async end(end: LiveEnd): Promise<readonly string[]> {
+    this.hasEnded = true;
+    const problems = this.#closeJournal(end);
+    await this.#lock?.release();
+    const aftermath = await describeAftermath(this.#request, this.journal);
+    problems.push(...((await this.#announcer?.announceEnd()) ?? []));
+    return [...aftermath, ...problems.flatMap((text) => ['', safeLine(text)])];
+  }
+
+  /** Returns a sentence if the journal has no room for its end. The changes in effect matter all the more then. */
+  #closeJournal(end: LiveEnd): string[] {
+    try {
+      this.journal.write({ kind: 'close', ...end });
+      return [];
+    } catch (error) {
+      if (!isHostTrouble(error)) throw error;
+      return [
+        `The journal \`${this.journal.path}\` lacks the end of this run, which could not be written.`,
+      ];
+    } finally {
+      this.journal.close();
+    }
+  }
+}
+
+export function listOwnSteps({ phases, runbook }: Plan): readonly Step[] {
+  const own = phases.filter(
+    ({ kind, file }) => !kind.startsWith('fixture-') && file === runbook.file,
+  );
+  return own.flatMap(({ steps }) => steps);
+}
+
+/** Returns whether any step that the run can reach may change something. */
+function mayChangeAnything(plan: Plan): boolean {
+  return listPageSteps(plan).some(
+    (step) => classOf(step) !== 'read-only' && step.skipReason === undefined,
+  );
+}
+
+function findLockPrefix({ target }: Plan): readonly string[] {
+  return target?.lockPrefix ?? target?.prefix ?? [];
+}
+
+/** A page that only reads needs no lock. */
+function createLock({ plan, opened, io }: LiveRequest, { who, host }: Witness) {
+  const { target, runbook } = plan;
+  if (target === undefined || !mayChangeAnything(plan)) return undefined;
+  return new PageLock({
+    page: relative(opened.settings.folder, resolve(io.cwd, runbook.file)),
+    target: target.name,
+    prefix: findLockPrefix(plan),
+    env: { ...environmentOf(opened, io), ...target.env },
+    cwd: io.cwd,
+    holder: `${who} on ${host}, since ${new Date().toISOString().replace(/\.\d+/, '')}`,
+    signal: io.signal,
+  });
+}
+
+function openWriter(request: LiveRequest, witness: Witness): JournalWriter {
+  const { plan, place, lead, options, found, io } = request;
+  if (found?.isUndone === false) {
+    const writer = JournalWriter.reopen(found, io.cwd);
+    writer.write({ kind: 'resume', mode: options.undo ? 'undo' : 'steps', witness });
+    return writer;
+  }
+  const { file, title } = plan.runbook;
+  const start: Start = {
+    at: new Date().toISOString(),
+    kind: 'start',
+    format: 1,
+    file,
+    title,
+    witness,
+    target: place,
+    practice: options.fixture || undefined,
+    rollback: options.rollback || undefined,
+    steps: stepDigests(listOwnSteps(plan)),
+    alert: plan.alert && maskAlert(plan.alert, maskerOf(plan, io.env)),
+  };
+  const hint =
+    lead === 'person' ? undefined : 'start in a folder where you can write `.runbook/journal`';
+  return JournalWriter.create(choosePath(request), io.cwd, start, hint);
+}
+
+function maskAlert({ labels, defaults }: NonNullable<Plan['alert']>, masker: Masker) {
+  const masked = Object.entries(labels).map(([name, value]) => [
+    name,
+    value && masker.maskValue(name, value),
+  ]);
+  return { labels: Object.fromEntries(masked), defaults: [...defaults] };
+}
+
+function choosePath({ plan, options: { journal }, found, io }: LiveRequest): string {
+  if (journal === undefined) return newJournalPath(plan.runbook.file, io.cwd);
+  if (found === undefined) return journal;
+  // For a rollback, `--journal` names the run that it takes back.
+  const stamp = new Date().toISOString().replaceAll(/[-:.]/g, '');
+  return `${journal.replace(/\.jsonl$/, '')}-rollback-${stamp}.jsonl`;
+}
+
+function takeParameters(variables: Variables, plan: Plan, found: Found | undefined): void {
+  const { variables: known = {}, secrets = [] } = found?.isUndone === false ? found.shell : {};
+  variables.restore(known);
+  for (const [name, value] of Object.entries(plan.parameters)) {
+    // The journal has these only masked, or not at all.
+    const isKept = secrets.includes(name) || found?.shell.lost.variables.includes(name);
+    if (isKept) variables.restore({ [name]: value });
+    else variables.note(name, value, 'parameter');
+  }
+}

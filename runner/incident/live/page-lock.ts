@@ -1,0 +1,158 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are bash, where ${…} is an expansion
+// Locks a page on a target. A shell there holds the lock for as long as it hears from this process, so the lock of a run
+// that was killed, or whose computer has lost its network, ends by itself.
+import type { ChildProcess } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import { HostTrouble, UserError } from '../../errors.ts';
+import { safeLine } from '../../results/report/safe-lines.ts';
+import { pollUntil } from '../../shell/poll.ts';
+import { endProcessGroup } from '../../shell/process-group.ts';
+import { quoteForBash } from '../../shell/quote.ts';
+import { startBash } from '../../shell/start-bash.ts';
+import { randomWord } from '../../system/random-word.ts';
+
+export interface LockRequest {
+  /** The page, by a path that is the same in every checkout. */
+  readonly page: string;
+  readonly target: string;
+  /** The command that enters the host with the lock. If it is empty, that is this one. */
+  readonly prefix: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  readonly cwd: string;
+  /** What a colleague is told about this run. */
+  readonly holder: string;
+  readonly signal: AbortSignal;
+}
+
+const beatMs = 5000;
+/** A holder that has been silent for this long counts as dead. */
+const leaseSeconds = 30;
+const answerMs = 30_000;
+const releaseMs = 2000;
+
+export class PageLock {
+  readonly #request: LockRequest;
+  #shell: ChildProcess | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  #lastBeatAt = 0;
+
+  constructor(request: LockRequest) {
+    this.#request = request;
+  }
+
+  /** Takes the lock unless this process still has it. A step may have rebooted its host, or the computer may have slept. */
+  async hold(): Promise<void> {
+    const isFresh = Date.now() - this.#lastBeatAt < leaseSeconds * 1000 - beatMs;
+    if (this.#shell !== undefined && isRunning(this.#shell) && isFresh) return;
+    await this.release();
+    const shell = await takeLock(this.#request);
+    this.#shell = shell;
+    this.#lastBeatAt = Date.now();
+    this.#timer = setInterval(() => {
+      shell.stdin?.write('\n');
+      // After a pause that was longer than the lease, a beat comes too late.
+      if (Date.now() - this.#lastBeatAt < leaseSeconds * 1000) this.#lastBeatAt = Date.now();
+    }, beatMs);
+  }
+
+  async release(): Promise<void> {
+    clearInterval(this.#timer);
+    const shell = this.#shell;
+    this.#shell = undefined;
+    if (shell !== undefined) await endShell(shell);
+  }
+}
+
+function isRunning({ pid, exitCode, signalCode }: ChildProcess): boolean {
+  return pid !== undefined && exitCode === null && signalCode === null;
+}
+
+async function endShell(shell: ChildProcess): Promise<void> {
+  shell.stdin?.end();
+  const hasEnded = await pollUntil(() => !isRunning(shell), releaseMs);
+  if (!hasEnded && shell.pid !== undefined) await endProcessGroup(shell.pid, releaseMs);
+}
+
+async function takeLock(request: LockRequest): Promise<ChildProcess> {
+  const { page, target, prefix, env, cwd } = request;
+  const mark = randomWord();
+  const { child, startFailure } = startBash({ prefix, env, cwd, stdio: ['pipe', 'pipe', 'pipe'] });
+  // The end of the connection is reported in place of an error of writing to it.
+  child.stdin?.on('error', () => undefined).write(writeScript(request, mark));
+  const answer = await Promise.race([readAnswer(child, mark, request.signal), startFailure]);
+  if (answer === 'taken') return child;
+  await endShell(child);
+  const [, pid, holder] = /^held (\d+) (.*)/.exec(answer) ?? [];
+  if (holder !== undefined)
+    throw new UserError(
+      `\`${page}\` is locked on \`${target}\` by ${safeLine(holder)}`,
+      `ask them first. If they cannot be reached, \`${[...prefix, 'kill', pid].join(' ')}\` ends the lock`,
+    );
+  const command = [...prefix, 'bash'].join(' ');
+  throw new HostTrouble(
+    `Cannot lock \`${page}\` on \`${target}\` with \`${command}\``,
+    new Error(safeLine(answer)),
+  );
+}
+
+/** Resolves to what the script has said after its mark, or else to the reason why it has said nothing. */
+function readAnswer(child: ChildProcess, mark: string, signal: AbortSignal): Promise<string> {
+  let output = '';
+  let errors = '';
+  child.stderr?.on('data', (chunk) => {
+    errors = `${errors}${chunk}`.slice(-500);
+  });
+  const answered = new Promise<string>((resolve) => {
+    child.stdout?.on('data', (chunk) => {
+      output += chunk;
+      const [, answer] = new RegExp(`${mark} (.*?)\\r?\\n`).exec(output) ?? [];
+      if (answer !== undefined) resolve(answer);
+    });
+  });
+  const ended = once(child, 'close', {
+    signal: AbortSignal.any([signal, AbortSignal.timeout(answerMs)]),
+  }).then(
+    ([code]) => errors.trim() || `exit code ${code}`,
+    () => (signal.aborted ? 'interrupted' : `no answer within ${answerMs / 1000}s`),
+  );
+  return Promise.race([answered, ended]);
+}
+
+/**
+ * Each run writes a file of its own and then looks for those of others, so nobody needs the right to remove another
+ * user's file. Its first line names the holder, and each further one is the time of a beat. `/dev/shm` has room even when
+ * the disk is full.
+ */
+function writeScript({ page, target, env, holder }: LockRequest, mark: string): string {
+  const key = createHash('sha256').update(`${target}\0${page}`).digest('hex').slice(0, 16);
+  return `${[
+    '{',
+    `folder=${quoteForBash(env['RUNBOOK_LOCKS'] ?? '')}`,
+    '[[ $folder ]] || { folder=/dev/shm; [[ -d $folder ]] || folder=/tmp; }',
+    'mkdir -p -- "$folder" || exit',
+    `stem=$folder/runbook-lock.${key}; own=$stem.$$`,
+    'trap \'rm -f -- "$own"\' EXIT; trap exit HUP TERM PIPE',
+    'umask 022; set -o noclobber; LC_ALL=C',
+    'for try in 1 2 3 4 5 6 7 8; do',
+    `  rm -f -- "$own"; printf '%s\\n' ${quoteForBash(holder)} >"$own" || exit`,
+    '  rival=',
+    '  for file in "$stem".*; do',
+    '    [[ $file != "$own" && -f $file ]] || continue',
+    '    if [[ $(kill -0 "${file##*.}" 2>&1) == *"No such process"* ]]; then',
+    '      rm -f -- "$file" 2>/dev/null; continue',
+    '    fi',
+    '    name= beat=; { read -r name; while read -r line; do beat=$line; done; } <"$file"',
+    // Without a beat, its writer is asking for the lock at this very moment.
+    '    [[ $beat =~ ^[1-9][0-9]*$ ]] || { rival="${file##*.} ${name:-somebody}"; continue; }',
+    `    (( $(date +%s) - beat > ${leaseSeconds + 5} )) || { echo "${mark} held \${file##*.} $name"; exit; }`,
+    '  done',
+    '  [[ $rival ]] || break',
+    '  rm -f -- "$own"; sleep "0.$((RANDOM % 3))$((RANDOM % 10))"',
+    'done',
+    `[[ $rival ]] && { echo "${mark} held $rival"; exit; }`,
+    `date +%s >>"$own" && echo "${mark} taken" || exit`,
+    `while read -r -t ${leaseSeconds}; do date +%s >>"$own"; done`,
+    'exit; }',
+  ].join('\n')}\n`;
+}

@@ -1,0 +1,65 @@
+// Where a guided run begins: at the top, at `--from`, where its journal ends, or at the newest change to undo.
+import { UserError } from '../../errors.ts';
+import type { Change } from '../../model/change.ts';
+import { allSteps } from '../../model/outline.ts';
+import type { Plan } from '../../model/plan.ts';
+import type { Step } from '../../model/runbook.ts';
+import { createPageProgram } from '../../run/walk.ts';
+import type { PageLibrary } from '../log/library.ts';
+import type { GuideCommandOptions } from './guide-request.ts';
+import type { Found } from './journal/find.ts';
+import { type RestoredWalk, restoreWalk } from './journal/replay.ts';
+import { restoreChanges } from './journal/restore-changes.ts';
+import { checkFirstStep, withoutLoopsAbove } from './start.ts';
+import { describeChanges } from './undo-notes.ts';
+
+export interface StartingPoint {
+  readonly plan: Plan;
+  /** The step that `--from` names. */
+  readonly startAt?: string | undefined;
+  /** Those of the journal that are not undone. */
+  readonly changes: readonly Change[];
+  readonly resumed?: RestoredWalk | undefined;
+}
+
+/** `steps` are those of the page itself. */
+export function findStartingPoint(
+  plan: Plan,
+  steps: readonly Step[],
+  { from, undo }: GuideCommandOptions,
+  { found, pages }: { readonly found: Found | undefined; readonly pages: PageLibrary },
+): StartingPoint {
+  const journal = found?.isUndone === false ? found : undefined;
+  if (journal && undo) return planUndo(plan, journal);
+  const changes = journal ? restoreChanges(plan, createPageProgram(plan), journal) : [];
+  if (from === undefined)
+    return { plan, changes, resumed: journal && restoreWalk(pages, plan, journal) };
+  checkFirstStep(steps, from);
+  return { plan: withoutLoopsAbove(plan, steps, from), startAt: from, changes };
+}
+
+/** The page's Setup runs first, because an undo may need its definitions. */
+function planUndo(whole: Plan, journal: Found): StartingPoint {
+  const { runbook } = whole;
+  const setup = new Set(
+    runbook.sections.flatMap(({ role, steps }) =>
+      role === 'setup' ? steps.map(({ id }) => id) : [],
+    ),
+  );
+  const phases = whole.phases.flatMap((phase) => {
+    if (phase.kind === 'steps')
+      return { ...phase, steps: phase.steps.filter(({ id }) => setup.has(id)) };
+    return setup.size > 0 && phase.file === runbook.file ? phase : [];
+  });
+  const plan = { ...whole, phases, undoneSteps: allSteps(runbook) };
+  const program = createPageProgram(plan);
+  const changes = restoreChanges(plan, program, journal);
+  if (changes.some((change) => program.findChange(change)?.undo)) return { plan, changes };
+  throw new UserError(
+    [
+      `The journal \`${journal.path}\` has no change left that an \`undo\` block reverses`,
+      ...describeChanges(program, changes),
+    ].join('\n'),
+    runbook.runbook?.rollback && `the page says about undoing it: ${runbook.runbook?.rollback}`,
+  );
+}

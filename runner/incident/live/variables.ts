@@ -1,0 +1,101 @@
+// Variables of a live run: parameters, captures and values set by the user. Keeps journal and shells up to date.
+
+import type { Masker } from '../../mask/masker.ts';
+import { refuseValue, shortestSecret } from '../../model/parameter-value.ts';
+import type { Plan } from '../../model/plan.ts';
+import type { JournalWriter } from './journal/file.ts';
+
+export class Variables {
+  readonly #plan: Plan;
+  readonly #journal: JournalWriter;
+  /** The run must use the same one, so that each knows the secrets of the other. */
+  readonly masker: Masker;
+  readonly #values = new Map<string, string>();
+  #pending: Record<string, string> = {};
+  #onSet: ((name: string) => void) | undefined;
+
+  /** Adds all secrets to `masker`. */
+  constructor(plan: Plan, journal: JournalWriter, masker: Masker) {
+    this.#plan = plan;
+    this.#journal = journal;
+    this.masker = masker;
+  }
+
+  /** Calls `listener` whenever the user sets a variable. */
+  onSet(listener: (name: string) => void): void {
+    this.#onSet = listener;
+  }
+
+  /** Follows what a step has assigned to the variables that are known here. */
+  overwrite(assigned: ReadonlyMap<string, string | undefined>): void {
+    for (const [name, value] of assigned) {
+      if (value === undefined) this.#values.delete(name);
+      else if (this.has(name)) this.restore({ [name]: value });
+    }
+  }
+
+  isSecret(name: string): boolean {
+    return this.#plan.secrets.includes(name);
+  }
+
+  /** Records a variable that the shells already have, but the journal does not. */
+  note(name: string, value: string, source: 'parameter' | 'operator'): void {
+    const isNew = this.#values.get(name) !== value;
+    this.restore({ [name]: value });
+    if (!isNew) return;
+    const { file } = this.#plan.runbook;
+    this.#journal.write({ kind: 'value', file, name, value: this.shown(name, value), source });
+  }
+
+  /** Restores variables that both the shells and the journal already have. */
+  restore(values: Readonly<Record<string, string>>): void {
+    for (const [name, value] of Object.entries(values)) {
+      this.#values.set(name, value);
+      if (this.isSecret(name)) this.masker.add(name, value);
+    }
+    this.masker.learnVariables(Object.entries(values));
+  }
+
+  /** Sets a variable for the next and all later steps. */
+  set(name: string, value: string): void {
+    this.note(name, value, 'operator');
+    this.#pending[name] = value;
+    this.#onSet?.(name);
+  }
+
+  /** The reason why the value is invalid, as a sentence; undefined if it is valid. */
+  refuse(name: string, value: string): string | undefined {
+    const parameter = this.#plan.runbook.runbook?.parameters.find((known) => known.name === name);
+    if (parameter !== undefined) return refuseValue(parameter, value);
+    if (!this.isSecret(name) || value.length >= shortestSecret) return undefined;
+    return `Unexpected length of the secret \`${name}\`, expected at least ${shortestSecret} characters`;
+  }
+
+  /** Returns the variables that the shells do not have yet, and marks them as passed on. */
+  takePending(): Readonly<Record<string, string>> {
+    const pending = this.#pending;
+    this.#pending = {};
+    return pending;
+  }
+
+  has(name: string): boolean {
+    return this.#values.has(name);
+  }
+
+  /** One line `NAME=value` each, in the order of their first use. */
+  describe(): readonly string[] {
+    return [...this.#values].map(([name, value]) => `${name}=${this.shown(name, value)}`);
+  }
+
+  /** Those of the variables that are no secrets. */
+  shownOf(names: readonly string[]): Readonly<Record<string, string>> {
+    const known = [...this.#values].filter(
+      ([name]) => names.includes(name) && !this.isSecret(name),
+    );
+    return Object.fromEntries(known.map(([name, value]) => [name, this.shown(name, value)]));
+  }
+
+  shown(name: string, value: string): string {
+    return this.isSecret(name) ? `[secret ${name}]` : this.masker.maskValue(name, value);
+  }
+}

@@ -1,0 +1,201 @@
+// Decides when pasted output must not lead on by itself, although the judge has accepted it. A browser sees neither an
+// exit code nor where a paste has come from, so it asks the reader.
+import { findErrorLine } from '../../judge/command-failure.ts';
+import { findJudgedLines } from '../../judge/judged-lines.ts';
+import { allSteps } from '../../model/outline.ts';
+import type { Runbook, Step } from '../../model/runbook.ts';
+import { classOf } from '../../model/step-class.ts';
+import { usedNames } from '../../model/used-names.ts';
+import type { Values } from '../../plan/walk/state.ts';
+import { listPlaceholders } from './captures.ts';
+import { quoteWord } from './command.ts';
+import type { Doubt } from './entries.ts';
+import { readMoment } from './moment.ts';
+import type { Offer } from './offer.ts';
+import type { Paste } from './pasted-output.ts';
+import type { Replay } from './replay.ts';
+
+interface Judged {
+  readonly file: string;
+  readonly step: Step;
+  readonly offer: Offer;
+  readonly paste: Paste;
+  readonly row: number | undefined;
+  readonly captured: Values;
+}
+
+/** Returns the reason to ask the reader about output that has not failed, if there is one. */
+export function findDoubt(replay: Replay, judged: Judged): Doubt | undefined {
+  const { step, paste, row } = judged;
+  const line = isRecognized(step, row) ? undefined : findErrorLine(step.code, paste.output);
+  if (line !== undefined) return { kind: 'error', found: line };
+  // The command above the output and the prompt below it show that all of it is there, and that it is about these values.
+  if (paste.isWhole) return undefined;
+  return (
+    findOtherValue(judged) ??
+    findOtherAlert(replay, judged) ??
+    findOtherMoment(replay, judged) ??
+    findCutValue(replay, judged) ??
+    findOtherSubject(replay, judged) ??
+    findOtherLink(judged) ??
+    findUnnamedSubject(judged) ??
+    (acceptsAnything(step, row) ? { kind: 'unrecognized' } : undefined)
+  );
+}
+
+/** Returns whether words of the page have matched, and not only placeholders. */
+function isRecognized({ decision, expectations }: Step, row: number | undefined): boolean {
+  if (decision?.rows[row ?? -1]?.when.kind === 'lines') return true;
+  return expectations.some((each) =>
+    each.kind === 'text'
+      ? each.lines.some((line) => line.kind === 'pieces' && line.pieces.some(isWording))
+      : 'stream' in each && each.kind !== 'absent',
+  );
+}
+
+function isWording(piece: unknown): boolean {
+  return typeof piece === 'string' && piece.trim() !== '';
+}
+
+/** Returns whether the step would have ended in this way for almost any output. */
+function acceptsAnything({ decision, expectations }: Step, row: number | undefined): boolean {
+  if (decision !== undefined) return decision.rows[row ?? -1]?.when.kind === 'anything';
+  const ofOutput = expectations.filter((each) => 'stream' in each);
+  return ofOutput.length > 0 && ofOutput.every(({ kind }) => kind === 'absent');
+}
+
+/** A selection that begins above the command shows the values with which it has run. */
+function findOtherValue({ offer, paste }: Judged): Doubt | undefined {
+  for (const [name, expected] of Object.entries(offer.values)) {
+    const [, found] =
+      new RegExp(`(?:^|[$#%>❯] )export ${name}=([^$\\n]+)$`, 'm').exec(paste.text) ?? [];
+    if (found !== undefined && found.trim() !== quoteWord(expected))
+      return { kind: 'other-value', name, found: found.trim(), expected };
+  }
+  return undefined;
+}
+
+/** A diagnosis prints links to its fixes, such as `…/?NODE=db-b#restart`, which say what it is about. */
+function findOtherLink({ offer, paste, captured }: Judged): Doubt | undefined {
+  for (const [name, expected] of Object.entries(offer.values)) {
+    const linked = Array.from(
+      paste.output.matchAll(new RegExp(`https?://\\S+[?&]${name}=([^&#\\s]+)#`, 'g')),
+      ([, value]) => value,
+    );
+    const [found] = linked;
+    if (found === undefined || name in captured) continue;
+    if (!linked.includes(encodeURIComponent(expected)))
+      return { kind: 'other-value', name, found, expected };
+  }
+  return undefined;
+}
+
+/** The command asks about a node, and its other rows name one. An answer such as `No problem found on db-c` must name this one. */
+function findUnnamedSubject({ step, offer, paste, row = -1 }: Judged): Doubt | undefined {
+  const rows = step.decision?.rows ?? [];
+  const chosen = rows[row];
+  if (chosen?.when.kind !== 'lines' || chosen.action !== 'continue' || chosen.link?.page)
+    return undefined;
+  const lines = paste.output.split('\n');
+  const words = [...findJudgedLines(step, lines, offer.values, row)].flatMap((at) =>
+    listWords(lines[at] ?? ''),
+  );
+  for (const name of usedNames(step)) {
+    const expected = offer.values[name];
+    const isNamed =
+      chosen.captures.length === 0 && rows.some(({ captures }) => captures.includes(name));
+    if (expected !== undefined && isNamed && !words.includes(expected))
+      return { kind: 'unnamed', name, expected };
+  }
+  return undefined;
+}
+
+/** The command asks about an alert, and the output names only another. */
+function findOtherAlert({ library }: Replay, { offer, paste }: Judged): Doubt | undefined {
+  const listAlerts = (text: string) => text.split(/\W+/).filter((word) => library.alerts.has(word));
+  const asked = listAlerts(offer.command.text);
+  const named = listAlerts(paste.output);
+  const [[expected], [found]] = [asked, named];
+  if (expected === undefined || found === undefined) return undefined;
+  if (named.some((alert) => asked.includes(alert))) return undefined;
+  return { kind: 'other-value', name: 'ALERT', found, expected };
+}
+
+/** A destructive step uses a moment, and the lines by which this one was judged have only other times. */
+function findOtherMoment({ library }: Replay, judged: Judged): Doubt | undefined {
+  const { file, step, offer, paste, row } = judged;
+  const lines = paste.output.split('\n');
+  const deciding = [...findJudgedLines(step, lines, offer.values, row)].map((at) => lines[at]);
+  const times = deciding.join('\n').match(/\d{4}-\d\d-\d\dT[\d:.]+Z/g) ?? [];
+  const [found] = times;
+  for (const [name, expected] of Object.entries(offer.values)) {
+    const ms = readMoment(expected);
+    if (found === undefined || ms === undefined) continue;
+    if (times.some((time) => Math.abs(Date.parse(time) - ms) < 1000)) continue;
+    if (isAtStake(name, [library.getPage(file)]))
+      return { kind: 'other-value', name, found, expected };
+  }
+  return undefined;
+}
+
+/** A paste that ends in a captured value may have lost its last characters, so that `kv12` is `kv1`. */
+function findCutValue({ library }: Replay, judged: Judged): Doubt | undefined {
+  const { file, step, offer, paste, row, captured } = judged;
+  const lines = paste.output.split('\n');
+  if (paste.hasLineEnd || !findJudgedLines(step, lines, offer.values, row).has(lines.length - 1))
+    return undefined;
+  // A row may lead to any page.
+  const pages = step.decision ? [...library.pages.values()] : [library.getPage(file)];
+  const [, found] =
+    Object.entries(captured).find(
+      ([name, value]) => paste.output.endsWith(value) && isAtStake(name, pages),
+    ) ?? [];
+  return found === undefined ? undefined : { kind: 'cut', found };
+}
+
+/** Returns whether a destructive step uses the variable. Correct output can raise a doubt too, so only those are worth one. */
+function isAtStake(name: string, pages: readonly Runbook[]): boolean {
+  return pages
+    .flatMap(allSteps)
+    .some((step) => classOf(step) === 'destructive' && usedNames(step).includes(name));
+}
+
+/** Later commands would act on another node or release, say, than the one that the reader has given. */
+function findOtherSubject(
+  { library, incident, visits }: Replay,
+  { file, step, offer, captured }: Judged,
+): Doubt | undefined {
+  for (const { name, default: usual, pattern } of library.getPage(file).runbook?.parameters ?? []) {
+    const found = captured[name];
+    const expected = offer.cursor.variables[name];
+    if (found === undefined || expected === undefined) continue;
+    if (found === expected || found === incident.values[name]) continue;
+    // A default, or a word that the pattern spells out, such as `newest`, names nothing in particular.
+    if (expected === usual || pattern?.split('|').includes(expected)) continue;
+    // A diagnosis of all nodes names the next one, once the reader has dealt with the first.
+    const isDealtWith = visits.some(
+      ({ entry }) =>
+        entry.kind === 'result' && entry.outcome === 'pass' && entry.captured?.[name] === expected,
+    );
+    if (isDealtWith && !usedNames(step).includes(name)) continue;
+    return { kind: 'other-subject', name, found, expected };
+  }
+  return undefined;
+}
+
+/** Returns the variables that the step expects in its output, but whose values are nowhere in it. */
+export function listUnmentioned(step: Step, output: string, values: Values): Values {
+  const names = listPlaceholders(step).flatMap(({ equals }) =>
+    equals === undefined || equals.kind === 'literal' ? [] : equals.name,
+  );
+  const words = listWords(output);
+  const isMissing = (value: string) => /^[\w.-]+$/.test(value) && !words.includes(value);
+  return Object.fromEntries(
+    Object.entries(values).filter(([name, value]) => names.includes(name) && isMissing(value)),
+  );
+}
+
+/** An address such as `db-a:7432/health` is one word, but the full stop after it is not part of it. */
+function listWords(text: string): readonly string[] {
+  return text.split(/[^\w.:/@-]+/).map((word) => word.replace(/[.:]+$/, ''));
+}

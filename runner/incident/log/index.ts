@@ -1,0 +1,40 @@
+// The entry point for following an incident in a browser. It is large, so a page loads it after it has been shown.
+
+export { findJudgedLines } from '../../judge/judged-lines.ts';
+export { type DecisionRow, describeWhen } from '../../model/decision.ts';
+export { fillVariables } from '../../model/instruction.ts';
+export { allSteps, findHeading, stepsBelow } from '../../model/outline.ts';
+export { classOf } from '../../model/step-class.ts';
+export { targetOf } from '../../plan/library.ts';
+export type { PlacedStep, Position } from '../../plan/walk/position.ts';
+export {
+  answerWithClick,
+  answerWithOutput,
+  type Block,
+  confirmOutput,
+  findRepetition,
+  listQuestions,
+} from './answer.ts';
+export { findBasis } from './basis.ts';
+export { refuseCapture } from './captures.ts';
+export { listUnmentioned } from './doubt.ts';
+export {
+  type Doubt,
+  type Entry,
+  type EntryOf,
+  type Incident,
+  incidentLimits,
+  omitPaste,
+  parseIncident,
+  type SharedIncident,
+} from './entries.ts';
+export { readIncidentText, relocateIncident } from './journal.ts';
+export { SiteLibrary } from './library.ts';
+export { decodeIncident, encodeIncident, incidentFragment } from './link.ts';
+export { findResult, type Offer, offerStep } from './offer.ts';
+export { findCleanup, findReturn, listAwaited, listSubjects } from './outlook.ts';
+export { findMissingProgram } from './pasted-output.ts';
+export { writeLog } from './post-mortem.ts';
+export { Replay } from './replay.ts';
+export { omitSecrets, shareIncident } from './share.ts';
+export { findOutput, isDone, type LoggedVisit } from './visit.ts';

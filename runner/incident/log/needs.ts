@@ -1,0 +1,172 @@
+// Works out which values a step needs from its page or its reader.
+import { findCommand } from '../../model/clients.ts';
+import { allSteps, includeUndos } from '../../model/outline.ts';
+import type { Parameter } from '../../model/parameter.ts';
+import type { Runbook, Step } from '../../model/runbook.ts';
+import { listSqlValues } from '../../model/sql-text.ts';
+import { namesNeededBy } from '../../model/step-variables.ts';
+import { listRequiredNames, usedNames } from '../../model/used-names.ts';
+import { secretNames } from '../../plan/secrets.ts';
+import { listCaptures } from '../../plan/walk/program.ts';
+import type { Dialect, Need } from './command.ts';
+
+/** Returns the variables that a page can supply: parameters, captures, and the elements and lists of loops. */
+export function listDeclaredNames(page: Runbook): readonly string[] {
+  return [
+    ...(page.runbook?.parameters ?? []).map(({ name }) => name),
+    ...allSteps(page).flatMap((step) => [
+      ...listCaptures(step),
+      ...(step.each ?? []).flatMap(({ element, list }) => [element, list]),
+    ]),
+  ];
+}
+
+export function findParameter(page: Runbook | undefined, name: string): Parameter | undefined {
+  return page?.runbook?.parameters.find((parameter) => parameter.name === name);
+}
+
+/** Returns what one step, or the steps of a transcript, need. `others` has the names that a linking page supplies. */
+export function listNeeds(
+  steps: readonly [Step, ...Step[]],
+  page: Runbook,
+  others: readonly string[] = [],
+): readonly Need[] {
+  const [first] = steps;
+  const { loops, earlier } = readSurroundings(first, page);
+  const secrets = secretNames(page, undefined, []);
+  const supplied = [...listDeclaredNames(page), ...others];
+  const whole = joinCommands(steps);
+  const hasCommands = first.language !== 'text' || first.isByHand;
+  const inCode = hasCommands
+    ? [...usedNames(whole), ...listUnspokenNames({ ...first, code: whole.code }, page)]
+    : [];
+  const inExpectations = namesNeededBy({ ...first, code: '', each: [] });
+  const required = listRequiredNames(whole);
+
+  return [...new Set([...inCode, ...inExpectations])].flatMap((name): Need | [] => {
+    const list = loops.find(({ element, only }) => element === name && !only)?.list;
+    const source = list ? 'loop' : findSource(name, earlier);
+    const isRequired = required.includes(name);
+    // Any other variable belongs to the reader's environment, as `HOME` does.
+    if (!supplied.includes(name) && !(source === 'assignment' && isRequired)) return [];
+    // A run would have this value, whatever the command does without it.
+    const isCertain = isRequired || source === 'loop' || source === 'capture';
+    const isInCode = inCode.includes(name);
+    return {
+      name,
+      ...(list && { list }),
+      ...((source === 'assignment' || secrets.includes(name)) && { isSetInShell: true }),
+      ...(!isInCode && { isForCheck: true }),
+      ...(isInCode && !isCertain && { isOptional: true }),
+    };
+  });
+}
+
+/** Returns the loops around a step, and the steps that may have run before it. An undo stands where its change does. */
+function readSurroundings(step: Step, page: Runbook) {
+  const all = includeUndos(allSteps(page));
+  const change = all.find(({ undo }) => undo?.id === step.id);
+  const { each = [], remedy } = change ?? step;
+  const index = all.findIndex(({ id }) => id === step.id);
+  const earlier = all
+    .slice(0, index)
+    .filter((other) => other.remedy === undefined || other.remedy === remedy);
+  return { loops: each, earlier };
+}
+
+/** Returns one step that has the commands of all, without the table, loops and captures that may name other variables. */
+function joinCommands(steps: readonly [Step, ...Step[]]): Step {
+  const { decision: _, ...first } = steps[0];
+  const code = steps.map((step) => step.code).join('\n');
+  return { ...first, code, each: [], captures: [], risk: 'unclassed' };
+}
+
+/**
+ * Says how the last step that sets a variable does that. A capture may not happen if it belongs to one row of a table,
+ * or to a loop, which may be empty. It is then a `possible-capture`.
+ */
+function findSource(
+  name: string,
+  earlier: readonly Step[],
+): 'assignment' | 'capture' | 'possible-capture' | undefined {
+  const last = earlier.findLast((step) => assigns(step, name) || listCaptures(step).includes(name));
+  if (last === undefined) return undefined;
+  if (!listCaptures(last).includes(name)) return 'assignment';
+  return last.captures.includes(name) && !last.each ? 'capture' : 'possible-capture';
+}
+
+/** Matches a command that runs a team's own file, such as `./deploy.sh`, `bash bin/check` or `make`, or that prints its environment. */
+const readsEnvironment =
+  /(?:^|[;&|(])\s*(?:[.~]{1,2}\/\S|(?:(?:ba)?sh|python3?|node|source|\.) +[^\s<-]|(?:make|envsubst|printenv)\b)/m;
+
+/** Matches the variables by which well-known clients find their server, such as `PGHOST` or `KUBECONFIG`. */
+const clientSetting = /^(?:PG|KUBE|(?:AWS|DOCKER|ETCDCTL|MYSQL|REDISCLI|VAULT)_)/;
+
+/**
+ * Returns the variables that a step may read without naming them. A script may read all that a run has by then. A parameter
+ * that no step names is there for some program, unless the page hands it on to another.
+ */
+function listUnspokenNames(step: Step, page: Runbook): readonly string[] {
+  if (step.isByHand) return [];
+  const parameters = (page.runbook?.parameters ?? []).map(({ name }) => name);
+  if (!readsEnvironment.test(step.code))
+    return parameters.filter(
+      (name) => clientSetting.test(name) || listUnusedNames(page).includes(name),
+    );
+  const { loops, earlier } = readSurroundings(step, page);
+  const elements = loops.flatMap(({ element, only }) => (only ? [] : element));
+  return [...parameters, ...earlier.flatMap(listCaptures), ...elements];
+}
+
+const unusedNames = new WeakMap<Runbook, readonly string[]>();
+
+/** Returns the parameters that no step, check, loop or table names, on a page that leads to no other. */
+function listUnusedNames(page: Runbook): readonly string[] {
+  const known = unusedNames.get(page);
+  if (known) return known;
+  const steps = includeUndos(allSteps(page));
+  const used = steps.flatMap((step) => [
+    ...usedNames(step),
+    ...namesNeededBy(step),
+    ...listCaptures(step),
+  ]);
+  const leadsOn = steps.some(({ decision }) => decision?.rows.some(({ link }) => link?.page));
+  const parameters = leadsOn ? [] : (page.runbook?.parameters ?? []);
+  const names = parameters.map(({ name }) => name).filter((name) => !used.includes(name));
+  unusedNames.set(page, names);
+  return names;
+}
+
+/** Returns what a reader's shell needs besides the values, so that the step does there what it has done in its test. */
+export function describeDialect(step: Step): Dialect {
+  const dialect = { prelude: findPrelude(step), client: findCommand(step) };
+  if (step.language !== 'sql') return dialect;
+  const mode = step.risk === 'read-only' ? 'SET TRANSACTION READ ONLY; ' : '';
+  const values = listSqlValues(step.code).map((name) => `\\getenv ${name} ${name}`);
+  return { ...dialect, opening: [...values, `${mode}\\unset QUIET`].join('\n') };
+}
+
+/** The runner's shell has `pipefail`. A reader needs it too where the status of a pipeline decides what runs next. */
+export function findPrelude({
+  code,
+  language,
+}: Pick<Step, 'code' | 'language'>): string | undefined {
+  // Comments and quoted text are blanked out, unless the quotes contain a command.
+  const bare = code.replaceAll(/("(?:[^"\\]|\\.)*")|'[^']*'|(?<!\S)#[^\n]*|\\\n/gs, (_, quoted) =>
+    quoted?.includes('$(') ? quoted : ' ',
+  );
+  // This matches `a | b && c`, and `if a | b; then`.
+  const decides = /(?<!\|)\|(?!\|)\s*(?:.*(?:&&|\|\|)|[^\n;]*[;\n]\s*then\b)/.test(bare);
+  return language === 'shell' && decides && !bare.includes('pipefail')
+    ? 'set -o pipefail'
+    : undefined;
+}
+
+/** Returns whether a command of the step assigns the variable. `env NAME=…` does not, nor does `NAME=$NAME` in a here-document. */
+function assigns({ code, language }: Step, name: string): boolean {
+  if (language === 'sql') return false;
+  const start = String.raw`(?:^|[;&|{]|\b(?:then|else|do|export))\s*`;
+  return (
+    code.includes(`${name}=`) && new RegExp(`${start}${name}=(?!"?\\$${name}"?$)`, 'm').test(code)
+  );
+}

@@ -1,0 +1,69 @@
+// Reduces an incident to what may leave the reader's browser, in a link or a file.
+import { findJudgedLines } from '../../judge/judged-lines.ts';
+import { holdsSecret, maskForms, secretMarker } from '../../mask/secrets.ts';
+import { describeWhen } from '../../model/decision.ts';
+import type { Step } from '../../model/runbook.ts';
+import type { Values } from '../../plan/walk/state.ts';
+import { type Entry, type Incident, omitPaste } from './entries.ts';
+import type { Replay } from './replay.ts';
+
+/** Returns the incident for a link. Of each paste, it has only the lines by which the step was judged. */
+export function shareIncident({
+  incident,
+  byEntry,
+}: Pick<Replay, 'incident' | 'byEntry'>): Incident {
+  const entries = incident.entries.map((entry): Entry => {
+    if (entry.kind !== 'result' || entry.output === undefined) return entry;
+    const visit = byEntry.get(entry);
+    const output =
+      visit && pickDecidingLines(visit.step, entry.output, visit.before.variables, entry.row);
+    return { ...entry, output };
+  });
+  return omitSecrets({ ...incident, entries });
+}
+
+/** Returns the lines that have matched the sample or the row with the condition `row`, or undefined if none has. */
+export function pickDecidingLines(
+  step: Step,
+  output: string,
+  values: Values,
+  row: string | undefined,
+): string | undefined {
+  const lines = output.split('\n');
+  const index = step.decision?.rows.findIndex((each) => describeWhen(each) === row);
+  const judged = findJudgedLines(step, lines, values, index);
+  return lines.filter((_, at) => judged.has(at)).join('\n') || undefined;
+}
+
+/** Leaves out the values that are secrets, so that the next reader is asked for them and no command gets a mask. */
+export function omitSecrets(incident: Incident): Incident {
+  const { labels, values, entries } = incident;
+  const secrets = [labels, values, ...entries.map(readValues)]
+    .flatMap((each) => Object.entries(each))
+    .flatMap(([name, value]) => (holdsSecret(name, value) ? value : []));
+  const isOpen = (text: string): boolean => !secrets.some((secret) => text.includes(secret));
+  const pickOpen = (all: Values): Values =>
+    Object.fromEntries(Object.entries(all).filter(([, value]) => isOpen(value)));
+  const mask = (text: string): string =>
+    maskForms(secrets.reduce((rest, secret) => rest.replaceAll(secret, secretMarker), text));
+  const shared = entries.map((entry): Entry => {
+    if (entry.kind === 'value') return isOpen(entry.value) ? entry : { ...entry, value: '' };
+    if (entry.kind !== 'copy' && entry.kind !== 'result') return entry;
+    // A command has its values in quotes. Without it, the log shows the command that the page has.
+    const command = secrets.length === 0 ? entry.command : undefined;
+    if (entry.kind === 'copy') return { ...entry, command };
+    const { captured, output } = entry;
+    return {
+      ...omitPaste(entry),
+      command,
+      captured: captured && pickOpen(captured),
+      output: output && mask(output),
+    };
+  });
+  return { ...incident, labels: pickOpen(labels), values: pickOpen(values), entries: shared };
+}
+
+function readValues(entry: Entry): Values {
+  if (entry.kind === 'value') return { [entry.name]: entry.value };
+  return (entry.kind === 'result' && entry.captured) || {};
+}

@@ -1,0 +1,54 @@
+// Finds the variables that a step needs and that nothing on its page sets, so that only the environment can supply them.
+import { allSteps, includeUndos } from '../../../model/outline.ts';
+import { isReservedVariable } from '../../../model/reserved-variables.ts';
+import type { Runbook, Step } from '../../../model/runbook.ts';
+import { namesSetBy } from '../../../model/step-variables.ts';
+import { listUnguardedNames } from '../../../model/used-names.ts';
+import { readCommands } from './commands.ts';
+import { readStateUse } from './state-use.ts';
+import type { Offsets } from './trace.ts';
+
+/** The shell or the runner sets these. */
+const builtIn =
+  /^(?:_|USER|HOSTNAME|HOSTTYPE|OSTYPE|MACHTYPE|SHLVL|REPLY|MAPFILE|COPROC\w*|SRANDOM|EPOCH\w+|COLUMNS|LINES|RUNBOOK_\w+|__rb_\w+)$/;
+/** These are meant to be empty most of the time, as in `$SUDO make $MAKE_FLAGS`. */
+const optional = /(?:^|_)(?:SUDO|\w*FLAGS|OPTS|OPTIONS|ARGS|VERBOSE|DEBUG|DRY_RUN)$/;
+/** Commands that set variables which the page does not show. */
+const loaders = new Set(['.', 'source', 'eval', 'getopts']);
+
+export interface OuterNames {
+  /** For each step that has any, the first use of each. */
+  readonly byStep: ReadonlyMap<Step, ReadonlyMap<string, Offsets>>;
+  /** A step loads definitions, which may set any variable. */
+  readonly hasLoader: boolean;
+}
+
+export function findOuterNames(page: Runbook): OuterNames {
+  const steps = includeUndos(allSteps(page));
+  const scripts = steps
+    .filter(({ language, isByHand }) => language === 'shell' && !isByHand)
+    .map((step) => ({ step, use: readStateUse(step.code), commands: readCommands(step.code) }));
+  const known = new Set([
+    ...(page.runbook?.parameters ?? []).map(({ name }) => name),
+    ...steps.flatMap(namesSetBy),
+    ...scripts.flatMap(({ use }) => [...use.defined].map((name) => name.slice(1))),
+  ]);
+  const hasLoader = scripts.some(({ commands }) =>
+    commands.some(({ words }) => loaders.has(words[0]?.text ?? '')),
+  );
+  const byStep = new Map<Step, Map<string, Offsets>>();
+  for (const { step, use } of scripts) {
+    for (const name of listUnguardedNames(step)) {
+      const at = use.needed.get(`$${name}`);
+      if (at === undefined || known.has(name) || !isPlainName(name)) continue;
+      // An earlier command of the step may be the one that loads it.
+      if (hasLoader && /[;&|\n]/.test(step.code.slice(0, at.start))) continue;
+      byStep.set(step, (byStep.get(step) ?? new Map()).set(name, at));
+    }
+  }
+  return { byStep, hasLoader };
+}
+
+function isPlainName(name: string): boolean {
+  return !isReservedVariable(name) && !builtIn.test(name) && !optional.test(name);
+}

@@ -1,0 +1,112 @@
+// Finds the failures that a plain shell would pass over: those of a command that others follow, and those in a pipe.
+import { type CommandNode, type Pipeline, parse, type Statement } from 'unbash';
+import { listBodies, readsStatus } from '../../../model/shell-syntax.ts';
+
+export interface Unguarded {
+  /** `sequence`: `next` runs although the command has failed. `pipe`: `next` gives the pipeline its exit code. */
+  readonly kind: 'sequence' | 'pipe';
+  readonly command: string;
+  readonly next: { readonly start: number; readonly end: number };
+}
+
+export interface ShellOptions {
+  readonly errexit: boolean;
+  readonly pipefail: boolean;
+}
+
+/** Programs that do not fail, unless a redirection does, and the functions that `declare -f` has put into the text. */
+const infallible =
+  /^(?:|:|echo|printf|true|seq|yes|set|export|local|umask|trap|sleep|date|\$\((?:declare|typeset) .*)$/;
+
+/** Returns the options that a `set` command, or the command line of a shell, turns on. */
+export function readShellOptions(text: string): ShellOptions {
+  return {
+    errexit: /(?:^|\s)-[a-zA-Z]*e|o errexit/.test(text),
+    pipefail: text.includes('o pipefail'),
+  };
+}
+
+export function findUnguarded(code: string, given: ShellOptions): readonly Unguarded[] {
+  const { commands, errors = [] } = parse(code);
+  return errors.length > 0 ? [] : inList(commands, code, given);
+}
+
+function inList(statements: readonly Statement[], code: string, given: ShellOptions): Unguarded[] {
+  const found: Unguarded[] = [];
+  let options = given;
+  let fallible: string | undefined;
+  for (const { command, background, pos, end } of statements) {
+    const text = code.slice(pos, end);
+    if (fallible !== undefined && !readsStatus.test(text))
+      found.push({ kind: 'sequence', command: fallible, next: { start: pos, end } });
+    if (readsStatus.test(text)) fallible = undefined;
+    if (/^set\s/.test(text)) options = addOptions(options, readShellOptions(text));
+    if (background) continue;
+    found.push(...inside(command, code, options));
+    // `set -e` ignores a failure before `&&`, but then the writer has thought of it.
+    if (!options.errexit && mayFail(command)) fallible = text;
+  }
+  return found;
+}
+
+function addOptions(one: ShellOptions, other: ShellOptions): ShellOptions {
+  return { errexit: one.errexit || other.errexit, pipefail: one.pipefail || other.pipefail };
+}
+
+function inside(node: Statement['command'], code: string, options: ShellOptions): Unguarded[] {
+  switch (node.type) {
+    case 'AndOr':
+      return node.commands
+        .slice(node.operators.lastIndexOf('||') + 1)
+        .flatMap((each) => inside(each, code, options));
+    case 'Pipeline':
+      return options.pipefail ? [] : inPipeline(node, code);
+    case 'Redirected':
+      return inside(node.command, code, options);
+    case 'Subshell':
+      return inList(node.body.commands, code, options);
+    default:
+      return listBodies(node).flatMap((body) => inList(body, code, options));
+  }
+}
+
+function inPipeline({ commands, prefixes }: Pipeline, code: string): Unguarded[] {
+  const last = commands.at(-1);
+  const source = commands.slice(0, -1).find(mayFail);
+  if (last === undefined || source === undefined) return [];
+  // These fail by themselves if they get no input.
+  const notices = /^(?:sudo )?(?:[ef]?grep(?! -\w*v)|cmp) /.test(code.slice(last.pos, last.end));
+  if (notices && prefixes.length === 0) return [];
+  const command = code.slice(source.pos, source.end);
+  return [{ kind: 'pipe', command, next: { start: last.pos, end: last.end } }];
+}
+
+function mayFail(node: Statement['command'] | CommandNode): boolean {
+  switch (node.type) {
+    case 'Function':
+      return false;
+    case 'AndOr':
+      // As in `cp a b || exit`, and in `test -e a && rm a`.
+      return node.operators.at(-1) === '&&' && !node.commands.slice(0, 1).some(isTest);
+    case 'Command':
+      return (
+        !infallible.test(node.name?.value ?? '') ||
+        node.redirects.some(({ operator }) => operator === '>' || operator === '>>') ||
+        node.prefix.some((part) => part.type === 'Assignment' && /\$\((?!\()|`/.test(part.text))
+      );
+    case 'Pipeline':
+    case 'Subshell':
+    case 'Redirected':
+    case 'TestCommand':
+      return true;
+    default:
+      return listBodies(node).some((body) => body.some(({ command }) => mayFail(command)));
+  }
+}
+
+function isTest(node: Statement['command']): boolean {
+  return (
+    node.type === 'TestCommand' ||
+    (node.type === 'Command' && /^(?:test|\[)$/.test(node.name?.value ?? ''))
+  );
+}

@@ -1,0 +1,55 @@
+// Reads the records that the config names, and adds runs to one.
+import { existsSync, readFileSync } from 'node:fs';
+import { relative, resolve } from 'node:path';
+import { globSync } from 'glob';
+import { UserError } from '../../errors.ts';
+import { withFileLock } from '../../system/file-lock.ts';
+import { prepareReport, writeReport } from '../../system/write-report.ts';
+import type { RecordedRun } from '../record/format.ts';
+import { mergeRuns } from '../record/merge.ts';
+import { formatRecord, parseRecord } from '../record/record-file.ts';
+
+export interface RecordFile {
+  readonly path: string;
+  readonly runs: readonly RecordedRun[];
+}
+
+/** The file of a project whose config names none. */
+export const defaultRecord = 'runbook-record.json';
+
+/** `pattern` is the config's `record`. It matches nothing until the first record is written. */
+export function findRecords(pattern: string, root: string): readonly string[] {
+  return globSync(pattern, { cwd: root, absolute: true, nodir: true }).toSorted();
+}
+
+export function readRecords(pattern: string, root: string): readonly RecordFile[] {
+  return findRecords(pattern, root).map((path) => ({ path, runs: readRuns(path, root) }));
+}
+
+/** Resolves to all runs that the file has afterward, which are none of a deleted page. Their paths start at `root`. */
+export function addToRecord(
+  path: string,
+  runs: readonly RecordedRun[],
+  root: string,
+): Promise<readonly RecordedRun[]> {
+  prepareReport(path, '--out');
+  return withFileLock(path, () => {
+    const earlier = existsSync(path) ? readRuns(path, root) : [];
+    const merged = mergeRuns(earlier, runs).filter((run) => hasFiles(run, root));
+    writeReport(path, formatRecord(merged));
+    return merged;
+  });
+}
+
+export function hasFiles({ file, scenario }: RecordedRun, root: string): boolean {
+  return [file, scenario?.file ?? file].every((path) => existsSync(resolve(root, path)));
+}
+
+function readRuns(path: string, root: string): readonly RecordedRun[] {
+  const text = readFileSync(path, 'utf8');
+  try {
+    return parseRecord(relative(root, path), text);
+  } catch (error) {
+    throw new UserError((error as Error).message);
+  }
+}

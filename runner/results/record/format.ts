@@ -1,0 +1,85 @@
+// A recorded run: what the site and the judge need of a test run, small enough to commit.
+import * as z from 'zod';
+import { proofs } from '../../model/audit.ts';
+import { runEnds } from '../../model/report.ts';
+import { inputsSchema, traceSchema } from '../report/trace-schema.ts';
+
+const outcome = z.enum(['pass', 'fail', 'error', 'skip']);
+
+const step = z.object({
+  id: z.string(),
+  /** Absent: it passed. */
+  outcome: outcome.optional(),
+  ms: z.number().min(0),
+  /** Index of the row that matched. */
+  row: z.int().min(0).optional(),
+  /** Of several runs, only one has it for each step. */
+  example: z.object({ output: z.string(), values: z.record(z.string(), z.string()) }).optional(),
+  changed: z
+    .array(
+      z.object({
+        host: z.string(),
+        object: z.string(),
+        kind: z.enum(['reversal', 'own', 'declared', 'harm']),
+        diff: z.array(z.string()).readonly(),
+      }),
+    )
+    .readonly()
+    .optional(),
+});
+
+export const recordedRunSchema = z.object({
+  /** The page that it began with. Paths are relative to the config file. */
+  file: z.string(),
+  scenario: z
+    .object({ file: z.string(), title: z.string(), alert: z.string().optional() })
+    .optional(),
+  outcome,
+  /** Absent: it passed. The step may be one of the fixture or the scenario. The reason may quote output. */
+  failure: z
+    .object({ file: z.string(), step: z.string().optional(), reason: z.string().optional() })
+    .optional(),
+  end: z.enum(runEnds).optional(),
+  /** The better end of an earlier run, which stays the measure until somebody accepts this one. */
+  acceptedEnd: z.enum(runEnds).optional(),
+  firstScreen: z
+    .object({
+      showsCause: z.boolean().exactOptional(),
+      linksWrongFix: z.boolean(),
+      isFalseAllClear: z.boolean(),
+    })
+    .optional(),
+  /** How many tries did not pass before this one did. Absent: it was the first. */
+  retries: z.int().min(1).optional(),
+  /** The checks for harm that could not look. Absent: all could. */
+  unchecked: z.array(z.string()).readonly().optional(),
+  seed: z.int().optional(),
+  proofs: z.array(z.enum(proofs)).readonly().optional(),
+  startedAt: z.iso.datetime(),
+  commit: z.string().optional(),
+  ms: z.number().min(0),
+  /** What its fixture captured as `ISOLATION`. */
+  hosts: z.string().optional(),
+  /** By file: the digest of the page's steps at that time, and those that were executed. */
+  pages: z.record(z.string(), z.object({ digest: z.string(), steps: z.array(step) })),
+  /** Absent: they are not known, so the run does not hold. */
+  inputs: inputsSchema.optional(),
+  /** Absent: it did not pass, or cannot be replayed. */
+  trace: traceSchema.optional(),
+});
+
+export type RecordedRun = z.infer<typeof recordedRunSchema>;
+export type RecordedStep = z.infer<typeof step>;
+
+/** Names the scenario, or the page that has run by itself. */
+export function nameTest(run: {
+  readonly file: string;
+  readonly scenario?: { readonly file: string } | undefined;
+}): string {
+  return `${run.file} ${run.scenario?.file ?? ''}`;
+}
+
+/** Only finished runs are recorded, so `skip` means that the page itself marks some of its steps with `skip=`. */
+export function isRecordedPass({ outcome }: RecordedRun): boolean {
+  return outcome === 'pass' || outcome === 'skip';
+}

@@ -1,0 +1,374 @@
+// The schema of reports, for programs that read them. Its descriptions are published as part of the JSON Schema.
+import * as z from 'zod';
+import { proofs } from '../../model/audit.ts';
+import { phaseKinds } from '../../model/plan.ts';
+import type { RunReport } from '../../model/report.ts';
+import { runEnds } from '../../model/report.ts';
+import { inputsSchema, traceSchema } from './trace-schema.ts';
+
+const outcome = z
+  .enum(['pass', 'fail', 'error', 'skip'])
+  .describe(
+    'pass: everything passed. fail: the system does not match the page. error: no verdict, because the host or the runner failed. skip: did not run.',
+  );
+const place = z.int().min(1);
+const span = z
+  .object({ line: place, column: place, endLine: place, endColumn: place })
+  .describe('Lines and columns are numbered from 1. endLine is inclusive, endColumn is exclusive.');
+const time = z.number().min(0);
+const counter = z.int().min(0);
+const reason = z.string().describe('Why it did not pass, in human-readable form.');
+const startedAt = z.iso.datetime().describe('RFC 3339, UTC.');
+const file = z.string().describe('Path as given by the caller.');
+
+const diffLine = z.object({
+  kind: z
+    .enum(['same', 'missing', 'unexpected', 'note'])
+    .describe(
+      'missing: only on the page. unexpected: only in the output. note: about the difference.',
+    ),
+  text: z.string(),
+});
+
+const mismatch = z.object({
+  expectation: z.enum([
+    'text',
+    'absent',
+    'regex',
+    'jq',
+    'json',
+    'exit-code',
+    'duration',
+    'decision',
+  ]),
+  span: span.describe('Position on the page of the expectation that is no longer true.'),
+  message: z.string().describe('One sentence that needs no context.'),
+  diff: z.array(diffLine),
+});
+
+const attempt = z.object({
+  atMs: time.describe('Start of the attempt, in milliseconds since the start of the step.'),
+  durationMs: time,
+  outcome,
+  reason: reason.exactOptional(),
+});
+
+const step = z.object({
+  id: z.string().describe('Unique in its file.'),
+  title: z.string().describe('The nearest heading above the step.'),
+  phase: z
+    .enum(phaseKinds)
+    .describe(
+      'steps and teardown are those of the page. The phases of the fixture ran in the local shell; the others are those of a scenario.',
+    ),
+  file,
+  line: place.describe('Line of the opening fence.'),
+  outcome,
+  reason: reason.exactOptional(),
+  durationMs: time,
+  assertions: counter.describe('Number of expectations that were compared.'),
+  each: z
+    .record(z.string(), z.string())
+    .describe('Present in a loop: the elements, by variable.')
+    .exactOptional(),
+  row: z
+    .object({
+      index: counter,
+      line: place,
+      when: z.string(),
+      action: z.string(),
+      origin: z
+        .object({ file: z.string(), line: place })
+        .describe('The row of a shared table that it comes from, or repeats.')
+        .exactOptional(),
+    })
+    .describe('The row of its decision that matched. With it come code, stdout and stderr.')
+    .exactOptional(),
+  refusal: z
+    .string()
+    .describe('The message with which its command declined to act, so that a person took over.')
+    .exactOptional(),
+  unchecked: z
+    .literal(true)
+    .describe('Present if the check ran, and said that it could not look. Its outcome is skip.')
+    .exactOptional(),
+  captured: z
+    .record(z.string(), z.string())
+    .describe('What it captured, without secrets. Only in the diagnosis of an alert.')
+    .exactOptional(),
+  byHand: z
+    .literal(true)
+    .describe('Present if a person did it, or the stand-in of a scenario.')
+    .exactOptional(),
+  later: z
+    .literal(true)
+    .describe('Present if it is a step by hand that the run has left for a person.')
+    .exactOptional(),
+  changed: z
+    .array(
+      z.object({
+        host: z.string(),
+        object: z.string(),
+        kind: z.enum(['reversal', 'own', 'declared', 'harm']),
+        diff: z.array(z.string()),
+      }),
+    )
+    .describe('What the audit saw it change, shortened.')
+    .exactOptional(),
+  warnings: z
+    .array(z.string())
+    .describe(
+      'What went wrong although the step passed, such as a command that failed before the last one. With them comes stderr.',
+    )
+    .exactOptional(),
+  code: z.string().describe('The commands. Present for steps that did not pass.').exactOptional(),
+  mismatches: z.array(mismatch),
+  attempts: z.array(attempt).describe('Only repeated steps have more than one.'),
+  stdout: z
+    .string()
+    .describe('Shortened, control characters as \\x1b. Present for steps that did not pass.')
+    .exactOptional(),
+  stderr: z.string().describe('In the same form as stdout.').exactOptional(),
+  example: z
+    .object({ output: z.string(), values: z.record(z.string(), z.string()) })
+    .describe(
+      'Both streams and the variables of a step that passed in a test, if the config has site.examples.',
+    )
+    .exactOptional(),
+});
+
+const flaky = z
+  .array(z.object({ outcome, reason }))
+  .describe(
+    'Present if the runbook passed only after a retry. One entry for each run that did not pass.',
+  );
+
+const estimate = z
+  .object({
+    statedMs: time.describe('`duration:` of the page.'),
+    measuredMs: time.describe('Duration of the commands in the steps of the page.'),
+    neededMs: time.describe(
+      'measuredMs, plus two minutes to read the page and one minute for each step.',
+    ),
+    off: z
+      .enum(['too-short', 'too-long'])
+      .describe('Present if statedMs and neededMs differ by more than a factor of three.')
+      .exactOptional(),
+  })
+  .describe(
+    'For the main path of a page that passed: the time that the page states, and the time that a person needs.',
+  );
+
+const scenario = z
+  .object({
+    file,
+    title: z.string(),
+    sha256: z.string(),
+    alert: z.string().exactOptional(),
+    labels: z
+      .record(z.string(), z.string())
+      .describe('Labels of the alert that the page was given.')
+      .exactOptional(),
+    values: z
+      .record(z.string(), z.string())
+      .describe('The variables of the Cause that the scenario refers to, if it has firstScreen.')
+      .exactOptional(),
+    ends: z.enum(['mended', 'escalated']).describe('The end that the scenario expects.'),
+    accepts: z
+      .array(z.enum(runEnds).exclude(['missed', 'harm']))
+      .describe('The ends that pass, if the scenario names them.')
+      .exactOptional(),
+    source: z.string().describe('Where such an incident was reported.').exactOptional(),
+  })
+  .describe('Present if the page was run against a scenario.');
+
+const handOver = z
+  .object({
+    kind: z.enum(['by-hand', 'escalation', 'consent']),
+    reason: z.string(),
+    file,
+    step: z.string(),
+    line: place,
+  })
+  .describe(
+    'Present if the run stopped because it needs a person. Outside a scenario its outcome is then error.',
+  );
+
+const unproved = z
+  .array(
+    z.object({
+      file,
+      line: place,
+      step: z.string(),
+      row: z
+        .string()
+        .describe('The condition of a row of the step. Absent for the step itself.')
+        .exactOptional(),
+    }),
+  )
+  .describe('Steps and rows of pages with scenarios or decisions that no passed run has reached.');
+
+const changed = z
+  .object({
+    since: z.string().describe('The commit or branch that the caller has named.'),
+    affected: counter.describe(
+      'Number of tests that no longer hold, and of edits that no test reaches.',
+    ),
+    unexecuted: z
+      .array(
+        z.object({
+          file,
+          line: place,
+          step: z.string().describe('Present for an edit that no test reaches.').exactOptional(),
+          reason: z
+            .enum(['budget', 'unselected', 'unreached'])
+            .describe(
+              'budget: there was no time. unselected: the caller has left it out. unreached: no run has passed it.',
+            ),
+        }),
+      )
+      .describe('Those that no run has executed and passed.'),
+  })
+  .describe(
+    'Present for a run with --changed. If something was not executed, the outcome is not pass.',
+  );
+
+export const runbookReportSchema = z.object({
+  file,
+  scenario: scenario.exactOptional(),
+  end: z
+    .enum(runEnds)
+    .describe('How the page dealt with its scenario. Absent if that could not be judged.')
+    .exactOptional(),
+  recordedEnd: z
+    .enum(runEnds)
+    .describe('The end in the record. Present if the run ended worse, or could not be judged.')
+    .exactOptional(),
+  firstScreen: z
+    .object({
+      showsCause: z
+        .boolean()
+        .describe('Whether the first 25 lines show the cause. Absent if nothing was wrong.')
+        .exactOptional(),
+      linksWrongFix: z.boolean(),
+      isFalseAllClear: z.boolean(),
+    })
+    .describe('The output of the first command, if the scenario says what it must show.')
+    .exactOptional(),
+  leftOut: z
+    .array(
+      z.object({
+        file,
+        steps: z.array(z.string()),
+        elements: z.array(z.string()).exactOptional(),
+        reason: z.string(),
+      }),
+    )
+    .describe(
+      'Steps, and elements of loops, that the run passed by because of a row, a failure or an empty list.',
+    )
+    .exactOptional(),
+  unaudited: z
+    .literal(true)
+    .describe('Present if its fixture has an audit, which did not run.')
+    .exactOptional(),
+  notCompared: z
+    .array(z.string())
+    .describe(
+      'What the audit has not looked at: the volatile objects, or `the hosts` if nothing records them.',
+    )
+    .exactOptional(),
+  proofs: z.array(z.enum(proofs)).describe('The --prove that repeats the run.').exactOptional(),
+  seed: counter
+    .describe('Present if the run generated a random system: the `--seed` that repeats it.')
+    .exactOptional(),
+  linked: z
+    .record(z.string(), z.string())
+    .describe('Other pages that its decisions led to, with their hashes.')
+    .exactOptional(),
+  digests: z
+    .record(z.string(), z.string())
+    .describe('For the page and each linked one, a hash of its steps, which prose does not change.')
+    .exactOptional(),
+  handOver: handOver.exactOptional(),
+  flaky: flaky.exactOptional(),
+  reused: z
+    .literal(true)
+    .describe(
+      'Present if the runbook was not executed, because it passed at startedAt and nothing that it depends on has changed. Times and facts are those of that run.',
+    )
+    .exactOptional(),
+  title: z.string(),
+  sha256: z
+    .string()
+    .regex(/^[0-9a-f]{64}$/)
+    .describe(
+      'Hash of the file that the verdict applies to. Shows whether the page has changed since.',
+    ),
+  outcome,
+  reason: reason.exactOptional(),
+  startedAt,
+  durationMs: time,
+  facts: z
+    .record(z.string(), z.string())
+    .describe('Facts about the environment of the run that the fixture captured.')
+    .exactOptional(),
+  unmarkedBlocks: counter
+    .describe('Number of blocks that `run: marked` left out. Absent: none.')
+    .exactOptional(),
+  estimate: estimate.exactOptional(),
+  steps: z.array(step),
+  trace: traceSchema
+    .describe('What the steps of the page did, for the record. Only for a test that has passed.')
+    .exactOptional(),
+  inputs: inputsSchema
+    .describe('Digests of what a test has depended on, for the record.')
+    .exactOptional(),
+});
+
+const totals = z
+  .object({
+    runbooks: counter,
+    steps: counter,
+    assertions: counter,
+    passed: counter.describe('Steps.'),
+    failed: counter.describe('Steps.'),
+    errored: counter.describe('Steps that could not be judged.'),
+    skipped: counter.describe('Steps.'),
+    flaky: counter.describe('Runbooks that passed only after a retry.'),
+  })
+  .describe('Zero runbooks, steps or assertions is an error, never a pass.');
+
+/** What `--report FILE` and `--reporter json` write. Ignores unknown fields, so that newer reports can be read. */
+export const runReportSchema: z.ZodType<RunReport> = z.object({
+  schema: z
+    .literal(1)
+    .describe(
+      'Increases when a field is removed or changes its meaning. New fields may be added without an increase.',
+    ),
+  outcome,
+  startedAt,
+  durationMs: time,
+  totals,
+  skipReasons: z
+    .array(z.object({ reason: z.string(), steps: counter }))
+    .describe('Why steps did not run, the most frequent reason first.'),
+  target: z
+    .string()
+    .describe('Absent if every page ran on its own fixture or in the local shell.')
+    .exactOptional(),
+  shard: z
+    .object({ index: place, of: place })
+    .describe(
+      'Present if the report covers only part `index` of a run in `of` parts. `runbook merge` merges the parts.',
+    )
+    .exactOptional(),
+  environment: z
+    .record(z.string(), z.string())
+    .describe(
+      'Environment of the run. Keys that start with fixture. contain what fixtures captured.',
+    ),
+  runbooks: z.array(runbookReportSchema),
+  unproved: unproved.exactOptional(),
+  changed: changed.exactOptional(),
+});

@@ -1,0 +1,44 @@
+// The one source of the environment variables of all that a run starts: its shells, the audit's recorder, the shell
+// of `train` and the scripts of `--keep`. A test gets nothing of the caller's that its project has not named.
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import { isTest, type Plan } from '../../model/plan.ts';
+import { ownKubeConfig, testKubeConfig } from '../../shell/kube-config.ts';
+import { provideHome } from '../../shell/test-home.ts';
+import { provideSsh } from '../../shell/test-ssh.ts';
+import { isNamed, selectTestVariables } from '../../shell/test-variables.ts';
+
+type Environment = Readonly<Record<string, string>>;
+
+/** `caller` is the caller's environment with that of the config. `folder` is the run's, and gets the files that the variables name. */
+export async function provideEnvironment(
+  plan: Plan,
+  caller: Environment,
+  folder: string,
+): Promise<Environment> {
+  if (isTest(plan)) {
+    // A test may start live runs itself, which must not lock out other tests, or an operator.
+    const RUNBOOK_LOCKS = join(folder, 'locks');
+    return { ...(await isolate(plan, caller, folder)), RUNBOOK_LOCKS, ...plan.target?.env };
+  }
+  const all = { ...caller, ...plan.target?.env };
+  return { ...all, KUBECONFIG: await ownKubeConfig(all, join(folder, 'kube')) };
+}
+
+async function isolate(plan: Plan, caller: Environment, folder: string): Promise<Environment> {
+  const named = [...(plan.passEnv ?? []), ...Object.keys(plan.fixture?.fixture?.requires ?? {})];
+  const given = selectTestVariables(caller, named);
+  const copyKubeConfig = isNamed('KUBECONFIG', named) ? ownKubeConfig : testKubeConfig;
+  const KUBECONFIG = await copyKubeConfig(caller, join(folder, 'kube'));
+  if (isNamed('HOME', named)) return { ...given, KUBECONFIG };
+  const callersHome = caller['HOME'] || homedir();
+  const home = join(folder, 'home');
+  const cache = given['XDG_CACHE_HOME'] || join(callersHome, '.cache');
+  return {
+    ...provideHome(home, callersHome),
+    ...given,
+    ...provideSsh(given['PATH'] ?? '', { home, folder, cache }),
+    XDG_CACHE_HOME: cache,
+    KUBECONFIG,
+  };
+}
