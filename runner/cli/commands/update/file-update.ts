@@ -67,6 +67,7 @@ export class FileUpdate {
       decisions: update.decisions,
       hints: update.hints,
       outdated: [...update.outdated],
+      ...(!update.isIntact && { refusal: damage }),
       ...this.#refused,
     };
     const outcome = this.#mask(found);
@@ -98,6 +99,9 @@ export class FileUpdate {
     };
   }
 }
+
+const damage =
+  'Together, the new samples would change how the page is parsed: update one at a time, with `--step`';
 
 const leak =
   'A new sample would contain a secret: write `<secret>` in its place, and update the page again';

@@ -8,9 +8,15 @@ export function outline(runbook: Runbook, samples: ReadonlySet<string>): string 
     ...section,
     steps: steps.map((step) => outlineStep(step, samples)),
   }));
-  return JSON.stringify([facts, body], (key, value: unknown) =>
-    places.has(key) ? undefined : value,
-  );
+  return withoutPlaces([facts, body]);
+}
+
+export function outlineExpectations({ expectations }: Step): string {
+  return withoutPlaces(expectations);
+}
+
+function withoutPlaces(part: unknown): string {
+  return JSON.stringify(part, (key, value: unknown) => (places.has(key) ? undefined : value));
 }
 
 const places: ReadonlySet<string> = new Set(['span', 'line', 'lastLine', 'codeLine', 'sha256']);

@@ -1,17 +1,17 @@
 // Collects the edits of one page while its steps run, and the decisions that are left to the author.
-import type { Expectation } from '../../../../model/expectation.ts';
 import type { Runbook, Step } from '../../../../model/runbook.ts';
 import type { Verdict } from '../../../../model/verdict.ts';
 import { addSample, hasNoSample } from './add-sample.ts';
+import { cutExcerpt, type Excerpt, tryEdits, type WrittenStep } from './excerpt.ts';
 import { type Decision, Notes, type UpdateHint } from './notes.ts';
 import { outline } from './outline.ts';
 import { applyEdits, type Edit, type PageText, readPageText } from './page-text.ts';
 import {
-  findStep,
   firstReason,
   hidesSecret,
   isUnusable,
   judgeAlone,
+  listSteps,
   type StepSeen,
   secretReason,
   suits,
@@ -33,18 +33,24 @@ export interface UpdateOptions {
   readonly adds?: boolean;
 }
 
+/** The new samples of one step. */
+interface Rewrite extends WrittenStep {
+  /** Edits of the original page. */
+  readonly edits: readonly Edit[];
+  /** The indexes of the expectations that they change, or `added`. */
+  readonly samples: readonly string[];
+}
+
 export class PageUpdate {
   readonly #page: PageText;
   readonly #runbook: Runbook;
   readonly #tools: UpdateTools;
   readonly #options: UpdateOptions;
-  #edits: readonly Edit[] = [];
-  /** The page with all edits so far. */
-  #changed: Runbook;
-  /** Updated samples, as `step-id index`. */
-  readonly #rewritten = new Map<string, Expectation['kind'] | 'added'>();
+  /** By id, each step as the page has it, with the step below it. */
+  readonly #steps: ReadonlyMap<string, { readonly step: Step; readonly next: Step | undefined }>;
+  readonly #excerpts = new Map<string, Excerpt>();
+  readonly #rewrites = new Map<string, Rewrite>();
   readonly #notes = new Notes();
-  readonly #stepOf = new WeakMap<Edit, string>();
   /** By step, its executions so far. */
   readonly #seen = new Map<string, StepSeen[]>();
   /** Steps whose executions need different samples. */
@@ -56,26 +62,36 @@ export class PageUpdate {
   constructor(text: string, runbook: Runbook, tools: UpdateTools, options: UpdateOptions = {}) {
     this.#page = readPageText(text);
     this.#runbook = runbook;
-    this.#changed = runbook;
+    this.#steps = new Map(
+      listSteps(runbook).map((step, at, all) => [step.id, { step, next: all[at + 1] }]),
+    );
     this.#tools = tools;
     this.#options = options;
   }
 
   /** Edits of the original text. */
   get edits(): readonly Edit[] {
-    return this.#edits;
+    return [...this.#rewrites.values()].flatMap(({ edits }) => edits);
   }
 
   get text(): string {
-    return applyEdits(this.#page.text, this.#edits);
+    return applyEdits(this.#page.text, this.edits);
+  }
+
+  /** Whether the page with all edits means the same as before, apart from the new samples. */
+  get isIntact(): boolean {
+    if (this.#rewrites.size === 0) return true;
+    const changed = this.#tools.readPage(this.text);
+    const samples = new Set(this.#listSamples());
+    return changed !== undefined && outline(changed, samples) === outline(this.#runbook, samples);
   }
 
   get samplesRewritten(): number {
-    return [...this.#rewritten.values()].filter((kind) => kind !== 'added').length;
+    return this.#listSamples().length - this.samplesAdded;
   }
 
   get samplesAdded(): number {
-    return this.#rewritten.size - this.samplesRewritten;
+    return this.#listSamples().filter((sample) => sample.endsWith(' added')).length;
   }
 
   get decisions(): readonly Decision[] {
@@ -88,10 +104,9 @@ export class PageUpdate {
 
   /** Called after the last attempt of a step. */
   async settle(seen: StepSeen): Promise<StepSettled> {
-    const current = findStep(this.#changed, seen.step.id);
-    if (current === undefined) return { verdict: seen.verdict, goesOn: false };
+    if (!this.#steps.has(seen.step.id)) return { verdict: seen.verdict, goesOn: false };
     const verdict = this.#isRewritten(seen.step)
-      ? await this.#tools.judge(current, seen.observation, seen.variables)
+      ? await this.#tools.judge(this.#current(seen), seen.observation, seen.variables)
       : seen.verdict;
     if (verdict.outcome === 'pass') {
       if (this.#mayRewrite(seen.step) && this.#options.adds) await this.#add(seen);
@@ -126,21 +141,17 @@ export class PageUpdate {
     const all = this.#seen.get(id) ?? [];
     this.#seen.set(id, all);
     all.push(seen);
-    if (all.length === 1 || !this.#isRewritten(seen.step)) return;
-    const written = { step: this.#current(seen), text: this.text };
+    const written = this.#rewrites.get(id);
+    if (all.length === 1 || written === undefined) return;
     const fits = await Promise.all(all.map((each) => suits(written, each, this.#tools)));
     if (!fits.includes(false)) return;
-    this.#edits = this.#edits.filter((edit) => this.#stepOf.get(edit) !== id);
-    this.#changed = this.#tools.readPage(this.text) ?? this.#runbook;
-    for (const key of this.#rewritten.keys())
-      if (key.startsWith(`${id} `)) this.#rewritten.delete(key);
+    this.#rewrites.delete(id);
     this.#varying.add(id);
     this.#notes.dropHints(seen.step);
     this.#decide(seen, span.line, varyingReason(seen.step));
   }
 
   async #rewrite(seen: StepSeen): Promise<StepSettled> {
-    const before = { edits: this.#edits, changed: this.#changed };
     for (const [index, expectation] of seen.step.expectations.entries()) {
       const own = await judgeAlone(seen.step, expectation, seen, this.#tools);
       if (own.outcome === 'pass') continue;
@@ -154,8 +165,7 @@ export class PageUpdate {
     const settled = await this.#conclude(this.#current(seen), seen);
     if (!this.#mayRewrite(seen.step)) {
       this.outdated.add(seen.step.id);
-      this.#edits = before.edits;
-      this.#changed = before.changed;
+      this.#rewrites.delete(seen.step.id);
     }
     return settled;
   }
@@ -179,10 +189,8 @@ export class PageUpdate {
       };
       return decide(update.undecided.length === 0 ? [nothing] : update.undecided);
     }
-    const edits = [...this.#edits, ...update.edits];
-    const changed = this.#readChanged(edits, `${seen.step.id} ${index}`);
-    const step = changed === undefined ? undefined : findStep(changed, seen.step.id);
-    const written = step?.expectations[index];
+    const changed = this.#tryEdits(seen.step, update.edits, `${index}`);
+    const written = changed?.step.expectations[index];
     const refusal =
       changed === undefined || written?.kind !== sample.kind
         ? 'The output cannot be written here without changing how the page is parsed'
@@ -193,15 +201,13 @@ export class PageUpdate {
     }
     decide(update.undecided);
     // If another update would change the sample again, the alignment is ambiguous, and the author must decide.
-    const page = readPageText(applyEdits(this.#page.text, edits));
+    const page = readPageText(changed.text);
     const { variables, findSecrets, observation } = seen;
     const context = { page, tools: this.#tools, variables, findSecrets };
-    if (update.undecided.length > 0 && wouldChange(step, written, observation, context)) return;
-    this.#edits = edits;
-    this.#changed = changed;
+    if (update.undecided.length > 0 && wouldChange(changed.step, written, observation, context))
+      return;
+    this.#rewrites.set(seen.step.id, changed);
     if (!isMine) return;
-    for (const edit of update.edits) this.#stepOf.set(edit, seen.step.id);
-    this.#rewritten.set(`${seen.step.id} ${index}`, sample.kind);
     this.#notes.hint(seen, { line: sample.span.line, written: update.written }, this.#tools);
   }
 
@@ -227,7 +233,7 @@ export class PageUpdate {
 
   async #add(seen: StepSeen): Promise<void> {
     const { step } = seen;
-    if (!hasNoSample(step) || step.mergesStderr || this.#rewritten.has(`${step.id} added`)) return;
+    if (!hasNoSample(step) || step.mergesStderr || this.#isRewritten(step)) return;
     if (hidesSecret(seen) || step.decision !== undefined || this.#varying.has(step.id)) return;
     const added = addSample(step, seen.observation, this.#page, {
       tools: this.#tools,
@@ -236,9 +242,8 @@ export class PageUpdate {
     });
     if (added.kind === 'nothing') return;
     if (added.kind === 'impossible') return this.#decide(seen, step.span.line, added.reason);
-    const edits = [...this.#edits, ...added.edits];
-    const changed = this.#readChanged(edits, `${step.id} added`);
-    const written = changed && findStep(changed, step.id);
+    const changed = this.#tryEdits(step, added.edits, 'added');
+    const written = changed?.step;
     const verdict = written && (await this.#tools.judge(written, seen.observation, seen.variables));
     if (
       changed === undefined ||
@@ -247,23 +252,32 @@ export class PageUpdate {
     ) {
       return this.#decide(seen, step.span.line, 'The output cannot be written below this step');
     }
-    this.#edits = edits;
-    this.#changed = changed;
-    for (const edit of added.edits) this.#stepOf.set(edit, step.id);
-    this.#rewritten.set(`${step.id} added`, 'added');
+    this.#rewrites.set(step.id, changed);
     this.#notes.hint(seen, { line: step.span.line, written: added.written }, this.#tools);
   }
 
-  /** Undefined if the edits would change the meaning of the page outside of the sample. */
-  #readChanged(edits: readonly Edit[], sample: string): Runbook | undefined {
-    const changed = this.#tools.readPage(applyEdits(this.#page.text, edits));
-    if (changed === undefined) return undefined;
-    const samples = new Set([...this.#rewritten.keys(), sample]);
-    return outline(changed, samples) === outline(this.#runbook, samples) ? changed : undefined;
+  /** Adds edits to those that the step has. Undefined if they would change the meaning of more than the sample. */
+  #tryEdits({ id }: Step, more: readonly Edit[], sample: string): Rewrite | undefined {
+    const own = this.#steps.get(id);
+    if (own === undefined) return undefined;
+    const whole = { page: this.#page, runbook: this.#runbook };
+    const excerpt = this.#excerpts.get(id) ?? cutExcerpt(whole, own.step, own.next, this.#tools);
+    this.#excerpts.set(id, excerpt);
+    const { edits = [], samples = [] } = this.#rewrites.get(id) ?? {};
+    const wanted = { edits: [...edits, ...more], samples: [...samples, sample] };
+    const written = tryEdits(excerpt, own.step, wanted, this.#tools);
+    return written && { ...written, ...wanted };
+  }
+
+  /** Returns the new samples, as `step-id index` or `step-id added`. */
+  #listSamples(): readonly string[] {
+    return [...this.#rewrites].flatMap(([id, { samples }]) =>
+      samples.map((each) => `${id} ${each}`),
+    );
   }
 
   #current({ step }: StepSeen): Step {
-    return findStep(this.#changed, step.id) ?? step;
+    return (this.#rewrites.get(step.id) ?? this.#steps.get(step.id))?.step ?? step;
   }
 
   #mayRewrite({ id }: Step): boolean {
@@ -271,7 +285,7 @@ export class PageUpdate {
   }
 
   #isRewritten({ id }: Step): boolean {
-    return [...this.#rewritten.keys()].some((key) => key.startsWith(`${id} `));
+    return this.#rewrites.has(id);
   }
 
   #decide(seen: StepSeen, line: number, reason: string): void {

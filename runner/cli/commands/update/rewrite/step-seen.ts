@@ -68,8 +68,12 @@ export function hidesSecret({ step, verdict }: StepSeen): boolean {
 export const secretReason =
   'The step failed, and its output is neither shown nor written because it may contain a secret: correct the sample yourself';
 
-export function findStep({ sections }: Runbook, id: string): Step | undefined {
-  return sections.flatMap(({ steps }) => steps).find((step) => step.id === id);
+export function listSteps({ sections }: Runbook): readonly Step[] {
+  return sections.flatMap(({ steps }) => steps);
+}
+
+export function findStep(runbook: Runbook, id: string): Step | undefined {
+  return listSteps(runbook).find((step) => step.id === id);
 }
 
 export function firstReason({ mismatches, reason }: Verdict): string {

@@ -202,3 +202,11 @@ describe('hints', () => {
     ]);
   });
 });
+
+test('a page with many stale samples is parsed a few times, and not once for each', async () => {
+  const step = 'A step.\n\n```bash\necho new\n```\n\n```text expect\nold\n```\n\n';
+  const text = `---\ntitle: A\nrunbook: true\n---\n\n## Steps\n\n${step.repeat(100)}`;
+  const updated = await updatePage(text, Array(100).fill('new\n'));
+  expect(updated.text).toBe(text.replaceAll('old', 'new'));
+  expect(updated.parsedCharacters).toBeLessThan(10 * text.length);
+});

@@ -27,6 +27,7 @@ export interface Updated {
   readonly captured: Variables;
   /** Steps that ran. */
   readonly ran: readonly string[];
+  readonly parsedCharacters: number;
 }
 
 export interface UpdateCase extends UpdateOptions {
@@ -52,7 +53,13 @@ export async function updatePage(
   did: readonly (string | StepDid)[],
   { findSecrets = () => [], variables = {}, ...options }: UpdateCase = {},
 ): Promise<Updated> {
-  const tools = createUpdateTools('page.md');
+  const { readPage, ...others } = createUpdateTools('page.md');
+  let parsedCharacters = 0;
+  const countAndRead = (page: string) => {
+    parsedCharacters += page.length;
+    return readPage(page);
+  };
+  const tools = { ...others, readPage: countAndRead };
   const { runbook, diagnostics } = parseRunbook({ path: 'page.md', text });
   const errors = diagnostics.filter(({ severity }) => severity === 'error');
   if (errors.length > 0) throw new Error(errors.map(({ message }) => message).join('\n'));
@@ -76,8 +83,9 @@ export async function updatePage(
     known = { ...known, ...settled.verdict.captured };
     if (!settled.goesOn) break;
   }
+  if (!update.isIntact) throw new Error(`The update has damaged the page:\n${update.text}`);
   const decisions = update.decisions.map(({ line, step, reason }) => `${line} ${step}: ${reason}`);
-  return { text: update.text, update, decisions, captured: known, ran };
+  return { text: update.text, update, decisions, captured: known, ran, parsedCharacters };
 }
 
 function toStepDid(did: string | StepDid | undefined): StepDid {
