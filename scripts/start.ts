@@ -1,13 +1,17 @@
 // `npm start`: executes the six core procedures and one incident, builds the site with their verdicts, and serves it.
 
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { execa } from 'execa';
 import pc from 'picocolors';
 import { docsPath } from '../ops/cli/docs.ts';
 import { firstScenarios } from './first-scenarios.ts';
 import { runPages } from './run-pages.ts';
+import { formatResult, showSeconds } from './start/progress.ts';
+import { summarizeRuns } from './start/summary.ts';
 
 const report = '.runbook/report.json';
+const details = '.runbook/report.txt';
 
 const usage = `Usage: npm start [-- --fresh]
 
@@ -42,22 +46,36 @@ async function quickestHosts(): Promise<string> {
   return failed ? 'loopback' : 'namespaces-or-loopback';
 }
 
-/** Says nothing unless it fails, apart from the seconds on a terminal. */
+/** Returns the runner's exit code. The details are printed only if something has not passed. */
+async function runFirstScenarios(hosts: string, isFresh: boolean): Promise<number> {
+  // A run that is refused writes neither.
+  for (const file of [report, details]) rmSync(file, { force: true });
+  const reporters = ['--reporter', 'tap', '--reporter', `brief:${details}`, '--report', report];
+  const args = [...firstScenarios, ...reporters, ...(isFresh ? ['--fresh'] : [])];
+  const code = await showSeconds((print) =>
+    runPages(hosts, args, {
+      onLine(line) {
+        const result = formatResult(line);
+        if (result !== undefined) print(result);
+      },
+    }),
+  );
+  if (code !== 0 && existsSync(details)) console.log(`\n${readFileSync(details, 'utf8')}`);
+  if (existsSync(report)) console.log(summarizeRuns(JSON.parse(readFileSync(report, 'utf8'))));
+  return code;
+}
+
+/** Says nothing unless it fails. */
 async function buildSite(): Promise<boolean> {
-  const begin = performance.now();
-  const seconds = (): string => `${Math.round((performance.now() - begin) / 1000)} s`;
-  const show = (text: string) => process.stdout.isTTY && process.stdout.write(`\r\x1b[2K${text}`);
-  const timer = setInterval(() => show(pc.dim(`  … ${seconds()}`)), 1000);
-  const { failed, all } = await execa('astro', ['build', '--force'], {
-    env: { ASTRO_TELEMETRY_DISABLED: '1' },
-    stdin: 'ignore',
-    all: true,
-    reject: false,
-  });
-  clearInterval(timer);
-  show('');
+  const { failed, all } = await showSeconds(() =>
+    execa('astro', ['build', '--force'], {
+      env: { ASTRO_TELEMETRY_DISABLED: '1' },
+      stdin: 'ignore',
+      all: true,
+      reject: false,
+    }),
+  );
   if (failed) console.error(`${all}\n\nThe site could not be built.`);
-  else console.log(`${pc.green('✓')} in dist/  ${pc.dim(seconds())}`);
   return !failed;
 }
 
@@ -73,18 +91,14 @@ async function serveSite(): Promise<string> {
 const { fresh } = readOptions();
 const hosts = process.env['ENGRAM_TEST_HOSTS'] ?? (await quickestHosts());
 console.log(pc.bold(`Executing ${firstScenarios.length} runbooks, each on its own cluster`));
-const code = await runPages(hosts, [
-  ...[...firstScenarios, '--reporter', 'brief', '--report', report],
-  ...(fresh ? ['--fresh'] : []),
-]);
+const code = await runFirstScenarios(hosts, fresh === true);
 // A page that fails is shown on the site, but a refused or interrupted run has nothing to show.
 if (![0, 1, 3].includes(code)) process.exit(code);
-console.log(pc.bold('Building the site with these verdicts'));
+console.log(pc.bold('\nBuilding the site with these results'));
 if (!(await buildSite())) process.exit(3);
 console.log(
   process.stdin.isTTY && process.stdout.isTTY
     ? `The site is at ${pc.cyan(await serveSite())} until you press Ctrl-C.`
     : `\`npm run preview\` serves the site at http://localhost:4321${docsPath}/status/`,
 );
-console.log('To prove every runbook against all its scenarios, on Debian machines: npm run verify');
 process.exitCode = code;

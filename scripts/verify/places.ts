@@ -35,7 +35,7 @@ export async function chooseHosts(): Promise<Place> {
         advice: `for lack of Prometheus: install ${monitoring.join(', ')}`,
       });
   }
-  return { obstacles, run: (args, verb) => runPages(hosts, args, verb) };
+  return { obstacles, run: (args, verb) => runPages(hosts, args, { verb }) };
 }
 
 export async function chooseKubernetes(): Promise<Place> {
