@@ -34,6 +34,7 @@ interface Context {
   readonly now: number;
 }
 
+/** The page must have been loaded, so that the changes of its steps are recognized. */
 export function checkOptional(
   runbook: Runbook,
   source: string,

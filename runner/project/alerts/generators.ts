@@ -23,6 +23,11 @@ export interface SitePage {
   readonly hasAnchor: (anchor: string) => boolean;
 }
 
+/** Returns whether the generator leaves a file out for its name, so that it need not be parsed. */
+export function isHidden(file: string, generator: Generator): boolean {
+  return (generator === 'starlight' || generator === 'docusaurus') && `/${file}`.includes('/_');
+}
+
 export function readSitePage(
   file: string,
   text: string,
@@ -60,7 +65,7 @@ export function readSitePage(
     site,
     isDraft: data['draft'] === true,
   });
-  return { runbook, text, paths, headings, hasAnchor };
+  return { runbook, text, paths: isHidden(file, generator) ? [] : paths, headings, hasAnchor };
 }
 
 interface Source extends Pick<SitePage, 'runbook' | 'text'> {
@@ -87,7 +92,7 @@ const pathsBy: Readonly<Record<Generator, (page: Source) => readonly string[]>> 
       : [join('/', own), ...values('aliases').map((alias) => from(dirname(own), alias))];
   },
   docusaurus({ stem, values, isDraft }) {
-    if (isDraft || stem.includes('/_')) return [];
+    if (isDraft) return [];
     // A number in front only orders the sidebar, unless it looks like a date or a version.
     const page = stem.replaceAll(/\/(?!\d+[-_.]\d)\d+\s*[-_.]+\s*/g, '/');
     const isIndex = ['index', 'readme', basename(dirname(stem)).toLowerCase()].includes(
@@ -97,8 +102,8 @@ const pathsBy: Readonly<Record<Generator, (page: Source) => readonly string[]>> 
     const [slug = isIndex ? '' : id] = values('slug');
     return [from(dirname(page), slug)];
   },
-  starlight({ runbook, text, stem, values, isDraft, site }) {
-    if (isDraft || stem.includes('/_')) return [];
+  starlight({ runbook, text, values, isDraft, site }) {
+    if (isDraft) return [];
     const { alerts = [], aliases = [] } = runbook.runbook ?? {};
     const routes = [...listAlertRoutes(alerts), ...aliases].map((slug) =>
       runbookUrlPath(slug, site?.move['/operations/runbooks/']),

@@ -5,7 +5,7 @@ import { globSync } from 'glob';
 import { UserError } from '../../errors.ts';
 import type { SiteLayout } from '../../model/site.ts';
 import { readPageBytes } from '../../page/page-bytes.ts';
-import { readSitePage, type SitePage } from '../alerts/generators.ts';
+import { isHidden, readSitePage, type SitePage } from '../alerts/generators.ts';
 import type { AlertsConfig } from '../config/runbook-config.ts';
 import { findOriginal } from '../site/layout.ts';
 
@@ -21,7 +21,7 @@ export function publishedPages(
       `Cannot find a page in \`${folder}\`, which is \`alerts.folder\` in the config`,
     );
   return files
-    .filter((file) => !findOriginal(site, join(cwd, file)))
+    .filter((file) => !isHidden(file, generator) && !findOriginal(site, join(cwd, file)))
     .sort()
     .map((file) => {
       const path = join(cwd, file);

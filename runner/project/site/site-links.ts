@@ -16,6 +16,8 @@ export class SiteLinks {
   readonly #site: SiteLayout;
   /** By absolute file name. */
   readonly #anchors = new Map<string, readonly string[]>();
+  /** By the text of a page, which is asked for its links and for its anchors. */
+  readonly #references = new Map<string, ReturnType<typeof readReferences>>();
 
   constructor(site: SiteLayout) {
     if (!existsSync(site.folder))
@@ -39,7 +41,7 @@ export class SiteLinks {
         },
       ];
     if (!this.map.texts.has(file)) return [];
-    return readReferences(text).links.flatMap(({ target, span }): Violation[] => {
+    return this.#readReferences(text).links.flatMap(({ target, span }): Violation[] => {
       const message = isExternal({ page: target })
         ? undefined
         : this.#whyDead(file, target, isRunbook);
@@ -50,6 +52,12 @@ export class SiteLinks {
         'if the link is right, set `site.base`, `site.locales` or `site.routes` in the config';
       return [{ code: 'check/dead-link', span, message, ...(isUnknown && { hint }) }];
     });
+  }
+
+  #readReferences(text: string) {
+    const references = this.#references.get(text) ?? readReferences(text);
+    this.#references.set(text, references);
+    return references;
   }
 
   #whyUnpublished(file: string, text: string): string | undefined {
@@ -94,7 +102,7 @@ export class SiteLinks {
       ...(runbook.runbook ? ['tests'] : []),
       ...(runbook.headings ?? []).map(({ anchor }) => anchor),
       ...allSteps(runbook).map(({ id }) => `step-${id}`),
-      ...readReferences(this.map.texts.get(file) ?? '').htmlAnchors,
+      ...this.#readReferences(this.map.texts.get(file) ?? '').htmlAnchors,
     ];
     this.#anchors.set(file, anchors);
     return anchors;

@@ -54,16 +54,20 @@ export async function checkCommand(
   const { settings } = chosen;
   const alerts = checkAlerts(settings, io.cwd);
   const sources = new Map([...chosen.sources, ...alerts.sources]);
+  // Both wait for other programs, which can work side by side.
+  const ofPrograms = await Promise.all([
+    checkUsage(chosen),
+    runOptionalChecks(chosen, settings.config, io.env, (text) =>
+      io.stderr.write(`note: ${text}\n`),
+    ),
+  ]);
   const all = [
     // A run is more lenient about copies.
     ...chosen.diagnostics.filter(({ code }) => code !== 'check/shared-section'),
     ...checkAcrossFiles(chosen, io.cwd),
     ...alerts.diagnostics,
     ...checkLooseEnds(chosen),
-    ...(await checkUsage(chosen)),
-    ...(await runOptionalChecks(chosen, settings.config, io.env, (text) =>
-      io.stderr.write(`note: ${text}\n`),
-    )),
+    ...ofPrograms.flat(),
   ];
   let diagnostics = identify(all, sources, io.cwd);
   if (baseline !== undefined) {

@@ -1,6 +1,5 @@
 import type { Runbook } from '../../../model/runbook.ts';
 import { isChange } from '../../../model/step-class.ts';
-import { withRecognisedChanges } from '../changes/recognise.ts';
 import { listReadersSteps, stepSpan, type Violation } from '../rule.ts';
 
 const commentMarks: Readonly<Record<string, string>> = { node: '//', sql: '--' };
@@ -13,7 +12,7 @@ export function* findLongChanges(
   lines: readonly string[],
   limit = 5,
 ): Iterable<Violation> {
-  for (const step of listReadersSteps(withRecognisedChanges(runbook)).filter(isChange)) {
+  for (const step of listReadersSteps(runbook).filter(isChange)) {
     const length = step.code
       .split('\n')
       .map((line) => line.trim())

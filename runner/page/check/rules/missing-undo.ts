@@ -2,13 +2,11 @@ import { allSteps } from '../../../model/outline.ts';
 import { rollbackSteps } from '../../../model/run-order.ts';
 import type { Runbook } from '../../../model/runbook.ts';
 import { isChange } from '../../../model/step-class.ts';
-import { withRecognisedChanges } from '../changes/recognise.ts';
 import { stepSpan, type Violation } from '../rule.ts';
 
 /** Rollback and Teardown are themselves ways back. */
-export function* findMissingUndos(runbook: Runbook, lines: readonly string[]): Iterable<Violation> {
-  if (runbook.runbook === undefined) return;
-  const page = withRecognisedChanges(runbook);
+export function* findMissingUndos(page: Runbook, lines: readonly string[]): Iterable<Violation> {
+  if (page.runbook === undefined) return;
   const exempt = new Set(rollbackSteps(page));
   const sections = page.sections.filter(({ role }) => role !== 'teardown');
   for (const step of allSteps({ sections }).filter(isChange)) {
