@@ -1,24 +1,14 @@
 // What changed on a host since a systemd service last worked, and how to take one change back.
 export { listNameCommands, listRouteCommands, writeVolumeCommand } from './collect/commands.ts';
-export { askFurther, beginExamination, type Examination } from './collect/examination.ts';
 export {
-  findGap,
-  type Gap,
-  glanceSections,
-  noAnswerInTime,
-  notRunCode,
-  type Subject,
-} from './collect/gaps.ts';
-export { readLog } from './collect/read-journal.ts';
+  askFurther,
+  askQuestions,
+  beginExamination,
+  type Examination,
+} from './collect/examination.ts';
 export { readNetwork } from './collect/read-network.ts';
 export { readCertificate, readDenied, readVolume } from './collect/read-storage.ts';
-export { readProperties, readService } from './collect/read-unit.ts';
-export {
-  type Inspected,
-  readClock,
-  readInspections,
-  type Transcript,
-} from './collect/transcript.ts';
+export { type HostResults, readBasics, readHosts, type Transcript } from './collect/transcript.ts';
 export { type Inquiry, listChanges } from './commands/list.ts';
 export { installRecorder, recordHosts, uninstallRecorder } from './commands/recorder.ts';
 export type { Report } from './commands/report.ts';
@@ -76,6 +66,7 @@ export {
 } from './findings/certificates.ts';
 export { checkClocks } from './findings/clocks.ts';
 export { type HostCode, type HostMeaning, hostMeanings } from './findings/codes.ts';
+export { diagnoseHosts } from './findings/diagnose.ts';
 export { blameDirective, findDirective } from './findings/directives.ts';
 export type {
   Certificate,
@@ -83,7 +74,6 @@ export type {
   Exit,
   Link,
   Network,
-  Offset,
   Service,
   Volume,
 } from './findings/facts.ts';
@@ -106,11 +96,12 @@ export {
   formatSize,
 } from './findings/format.ts';
 export { findOddOnes, type Odd } from './findings/groups.ts';
-export { addLastErrors, foldCrashes, quoteLastError } from './findings/last-error.ts';
+export { addLastErrors, quoteLastError } from './findings/last-error.ts';
 export { assignBlame, listPairs, type Pair } from './findings/links.ts';
 export type { Protocol } from './findings/losses.ts';
 export { checkNames } from './findings/names.ts';
 export { checkPorts, listLoopbackListeners } from './findings/ports.ts';
+export { viewLog, viewService } from './findings/service.ts';
 export { groupShared } from './findings/shared.ts';
 export { checkFolder } from './findings/storage.ts';
 export { checkTraffic } from './findings/traffic.ts';
@@ -128,6 +119,8 @@ export {
 export { groupBy, quoteWords } from './model/change.ts';
 export { fewestInodes, isFull, largestOf, readRoom, shortShare } from './model/disk-usage.ts';
 export { ChangesError } from './model/error.ts';
+export { type Gap, noAnswerInTime, notRunCode, type Topics } from './model/gaps.ts';
+export type { Host, HostBasics, Offset } from './model/host.ts';
 export {
   isSecretName,
   maskLikelySecrets,
@@ -136,15 +129,14 @@ export {
   secretMarker,
   shieldQuote,
 } from './model/mask.ts';
+export { type HostNetwork, readHostNetwork, reportLogin } from './model/network.ts';
 export { linesOf, readSections, type Section, type Sections } from './model/sections.ts';
 export { readProperty } from './model/snapshot.ts';
+export type { Storage } from './model/storage.ts';
+export { readUnit } from './model/unit.ts';
 export { isLoopback, withPort } from './network/addresses.ts';
 export { type Block, describeRule, policyRule } from './network/blocks.ts';
-export {
-  type NodeEnd,
-  readHostNetwork,
-  reportLogin,
-} from './network/host.ts';
+export { type NodeEnd, traceTraffic } from './network/traffic.ts';
 export { type Fleet, unsupportedCode } from './shell/call.ts';
 export {
   type Addition,

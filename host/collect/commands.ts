@@ -1,14 +1,10 @@
 // The calls of the functions in shell/probes.sh, by the name of the section that each prints.
 import { isIP } from 'node:net';
 import { quoteWords } from '../model/change.ts';
-import { readRows, type Sections } from '../model/sections.ts';
-import { readStorage } from '../model/storage.ts';
+import type { Storage } from '../model/storage.ts';
 import type { Commands } from '../shell/script.ts';
-import { listStorageLines } from './read-storage.ts';
 
-/** `sections` are those of the glance. */
-export function writeVolumeCommand(folder: string, sections: Sections): string {
-  const { volumes } = readStorage(readRows(listStorageLines(sections)));
+export function writeVolumeCommand(folder: string, { volumes }: Storage): string {
   return quoteWords('print_volume', folder, volumes.map(({ mountPoint }) => mountPoint).join('\n'));
 }
 

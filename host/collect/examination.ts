@@ -1,16 +1,26 @@
-// The course of every examination: one login that runs shell/examine.sh, and whose answers can be read as they come, and
-// then one more for the questions that follow from them.
+// The two logins of every examination. The first runs shell/examine.sh, and its answers can be read as they come. The
+// second asks the questions that follow from them.
 import { gunzipSync } from 'node:zlib';
+import { type Gap, listGaps, notRunCode, type Topics } from '../model/gaps.ts';
+import { reportLogin } from '../model/network.ts';
 import { readSections, type Sections } from '../model/sections.ts';
-import { reportLogin } from '../network/host.ts';
 import { type Fleet, unsupportedCode } from '../shell/call.ts';
-import { type Addition, type Depth, writeExamination } from '../shell/script.ts';
+import {
+  type Addition,
+  type Commands,
+  type Depth,
+  sectionScript,
+  shellDepths,
+  writeExamination,
+} from '../shell/script.ts';
 import type { Ran, Run } from '../shell/ssh.ts';
 import type { Transcript } from './transcript.ts';
 
 export type Examination = {
-  /** Resolves to what has come when the section has ended, the login is over, or the time is up. */
-  readonly until: (section: 'glance' | 'fillers', timeoutMs: number) => Promise<Transcript>;
+  /** Resolves to what has come when the basics are there, the login is over, or the time is up. */
+  readonly basics: (timeoutMs: number) => Promise<Transcript>;
+  /** The same, but it also waits for what fills the volumes. */
+  readonly basicsAndFillers: (timeoutMs: number) => Promise<Transcript>;
   /** Resolves to all answers. */
   readonly whole: () => Promise<Transcript>;
   readonly stop: () => void;
@@ -47,19 +57,21 @@ export function beginExamination(
     between: [askedAt, answeredAt ?? Date.now()],
     ending: describeEnding(ran),
   });
+  const awaitSection = async (section: string, timeoutMs: number): Promise<Transcript> => {
+    let timer: NodeJS.Timeout | undefined;
+    const arrived = new Promise<void>((resolve) => {
+      const check = () => hasEnded(section) && resolve();
+      timer = setTimeout(resolve, timeoutMs);
+      waiting.add(check);
+      check();
+    });
+    await Promise.race([arrived, ended]);
+    clearTimeout(timer);
+    return transcribe();
+  };
   return {
-    async until(section, timeoutMs) {
-      let timer: NodeJS.Timeout | undefined;
-      const arrived = new Promise<void>((resolve) => {
-        const check = () => hasEnded(section) && resolve();
-        timer = setTimeout(resolve, timeoutMs);
-        waiting.add(check);
-        check();
-      });
-      await Promise.race([arrived, ended]);
-      clearTimeout(timer);
-      return transcribe();
-    },
+    basics: (timeoutMs) => awaitSection(shellDepths.basics, timeoutMs),
+    basicsAndFillers: (timeoutMs) => awaitSection('fillers', timeoutMs),
     whole: () => ended.then(transcribe),
     stop: () => giveUp.abort(),
   };
@@ -99,6 +111,38 @@ export function finishExaminations(all: readonly Examination[]): Promise<readonl
     return transcript;
   };
   return Promise.all(all.map(finish));
+}
+
+/** What a doctor asks a host once it knows the basics. */
+export type Questions = {
+  readonly commands: Commands;
+  readonly prelude: string;
+  readonly limitSeconds: number;
+  /** The commands that run one after the other, as for `sectionScript`. */
+  readonly turns?: readonly (readonly string[])[];
+  /** Earlier answers that still hold. Their commands are not run again. */
+  readonly kept?: Sections;
+  /** The topics of the commands that are not in commands.ts or shell/probes.sh. */
+  readonly topics: Topics;
+};
+
+const probeTopics: Topics = {
+  volume: { what: 'the data volume' },
+  access: { what: 'the data directory' },
+  name: { what: 'the names', answersBelow: notRunCode },
+  tcp: { what: 'the TCP connections', answersBelow: notRunCode },
+};
+
+export async function askQuestions(
+  run: Run,
+  host: string,
+  { commands, prelude, limitSeconds, turns, kept = new Map(), topics }: Questions,
+): Promise<{ readonly answers: Sections; readonly gaps: readonly Gap[] }> {
+  const open = Object.entries(commands).filter(([name]) => !kept.has(name));
+  const script = sectionScript(Object.fromEntries(open), limitSeconds, prelude, turns);
+  const fresh = open.length === 0 ? [] : await askFurther(run, host, script);
+  const answers = new Map([...kept, ...fresh]);
+  return { answers, gaps: listGaps(answers, Object.keys(commands), { ...probeTopics, ...topics }) };
 }
 
 /** Runs a script of sections. Those that have ended count, even if the time limit ends the others. */

@@ -1,21 +1,20 @@
-// The findings about any systemd service. The examination says what to ask further, and nothing here connects to the service.
+// Asks the hosts of any systemd service what the findings still need, and finds those. Nothing here connects to the service.
 
 import type { Names } from '../evidence/own-settings.ts';
-import { diagnoseHosts } from '../findings/diagnose.ts';
+import { diagnoseAnyService } from '../findings/any-service.ts';
 import type { Finding } from '../findings/finding.ts';
-import type { Inspection } from '../model/activity.ts';
+import type { Gap, Topics } from '../model/gaps.ts';
+import type { Host } from '../model/host.ts';
 import { maskLine, quoteText } from '../model/mask.ts';
 import type { Fleet } from '../shell/call.ts';
-import { sectionScript, writeProbesPrelude } from '../shell/script.ts';
+import { writeProbesPrelude } from '../shell/script.ts';
 import { listCalledNames } from './called-names.ts';
 import { listNameCommands } from './commands.ts';
-import { askFurther } from './examination.ts';
-import { findGap, type Gap, glanceSections, type Subject } from './gaps.ts';
+import { askQuestions } from './examination.ts';
 import { judgeLinks } from './links.ts';
 import { listCommands, planHost } from './plan.ts';
-import { readHost } from './read-host.ts';
 import { readNames } from './read-network.ts';
-import type { Transcript } from './transcript.ts';
+import { viewHost } from './view-host.ts';
 
 export type UnitExamination = {
   /** The likeliest cause first. */
@@ -28,56 +27,40 @@ export type UnitExamination = {
 
 const limitSeconds = 4;
 
-const subjects: Readonly<Record<string, Subject>> = {
+const topics: Topics = {
   program: { what: 'the program' },
   certificate: { what: 'the certificates' },
 };
 
-/** `inspections` were read from `transcripts`. */
-export async function examineUnit(
-  fleet: Fleet,
-  transcripts: readonly Transcript[],
-  inspections: readonly Inspection[],
-): Promise<UnitExamination> {
-  const visits = await Promise.all(
-    inspections.flatMap((inspection) =>
-      transcripts
-        .filter(({ host }) => host === inspection.host)
-        .map((transcript) => visitHost(fleet, transcript, inspection, inspections)),
-    ),
-  );
-  const hosts = visits.flatMap(({ examined }) => examined ?? []);
-  const gaps = visits.flatMap(({ host, gaps: own }) => own.map((gap) => ({ host, ...gap })));
+export async function examineUnit(fleet: Fleet, hosts: readonly Host[]): Promise<UnitExamination> {
+  const asked = await Promise.all(hosts.map((host) => askHost(fleet, host, hosts)));
+  const views = asked.flatMap(({ view }) => view ?? []);
+  const gaps = asked.flatMap(({ host, gaps: own }) => own.map((gap) => ({ host, ...gap })));
   return {
-    findings: diagnoseHosts(judgeLinks(hosts, inspections), Date.now()),
-    called: new Map(visits.map(({ host, called = {} }) => [host, called])),
+    findings: diagnoseAnyService(judgeLinks(views, hosts), Date.now()),
+    called: new Map(asked.map(({ host, called = {} }) => [host, called])),
     gaps: [...new Map(gaps.map((gap) => [JSON.stringify(gap), gap])).values()],
   };
 }
 
-async function visitHost(
-  { unit, run }: Fleet,
-  transcript: Transcript,
-  inspection: Inspection,
-  all: readonly Inspection[],
-) {
-  const { host } = transcript;
-  const plan = planHost(unit, inspection, all, inspection.activity.health !== undefined);
+async function askHost({ unit, run }: Fleet, examined: Host, all: readonly Host[]) {
+  const { host } = examined;
+  const plan = planHost(unit, examined, all);
   const commands = {
-    ...listCommands(plan, transcript.sections),
-    ...listNameCommands(listCalledNames(inspection), 'called'),
+    ...listCommands(plan, examined),
+    ...listNameCommands(listCalledNames(examined), 'called'),
   };
-  const script = sectionScript(commands, limitSeconds, writeProbesPrelude(plan.user));
-  const further = Object.keys(commands).length === 0 ? [] : await askFurther(run, host, script);
-  const sections = new Map([...transcript.sections, ...further]);
-  const examined = readHost(plan, { ...transcript, sections });
-  if (examined === undefined) {
+  const prelude = writeProbesPrelude(plan.user);
+  const asked = await askQuestions(run, host, { commands, prelude, limitSeconds, topics });
+  const view = viewHost(plan, examined, asked.answers);
+  if (view === undefined) {
     const why = 'systemctl has not reported the state of the service';
     return { host, gaps: [{ what: 'the host', why }] };
   }
-  const gaps = [...glanceSections, ...Object.keys(commands)]
-    .flatMap((name) => findGap(name, sections, subjects) ?? [])
-    .map(({ what, why }) => ({ what, why: quoteText(maskLine(why)) }));
-  const called = readNames(sections, 'called');
-  return { host, examined, called, gaps: [...gaps, ...inspection.activity.gaps] };
+  const gaps = [...examined.gaps, ...asked.gaps].map(({ what, why }) => ({
+    what,
+    why: quoteText(maskLine(why)),
+  }));
+  const called = readNames(asked.answers, 'called');
+  return { host, view, called, gaps: [...gaps, ...examined.activity.gaps] };
 }

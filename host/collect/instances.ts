@@ -1,7 +1,8 @@
 // Finds the units that do the work of one that is only a name for them. The functions are pure.
+
 import { groupBy } from '../model/change.ts';
-import { readProperties } from './read-unit.ts';
-import type { Transcript } from './transcript.ts';
+import type { HostBasics } from '../model/host.ts';
+import type { Properties } from '../model/unit.ts';
 
 export type Instance = {
   /** Without `.service`. */
@@ -10,9 +11,9 @@ export type Instance = {
 };
 
 /** `postgresql` is a wrapper that starts and stops `postgresql@15-main`, and `redis` is an alias of `redis-server`. */
-export function listInstances(unit: string, glances: readonly Transcript[]): readonly Instance[] {
-  const found = glances.flatMap((glance) =>
-    listStandIns(unit, glance).map((name) => ({ name, host: glance.host })),
+export function listInstances(unit: string, hosts: readonly HostBasics[]): readonly Instance[] {
+  const found = hosts.flatMap(({ host, properties }) =>
+    listStandIns(unit, properties).map((name) => ({ name, host })),
   );
   return [...groupBy(found, ({ name }) => name)].map(([name, places]) => ({
     unit: name.replace(/\.service$/, ''),
@@ -20,8 +21,8 @@ export function listInstances(unit: string, glances: readonly Transcript[]): rea
   }));
 }
 
-function listStandIns(unit: string, { sections }: Transcript): readonly string[] {
-  const { Id: id = '', Type: type, ConsistsOf: parts = '' } = readProperties(sections) ?? {};
+function listStandIns(unit: string, properties: Properties): readonly string[] {
+  const { Id: id = '', Type: type, ConsistsOf: parts = '' } = properties;
   if (id.endsWith('.service') && id !== `${unit}.service`) return [id];
   // Other units may be part of a service that has a process of its own.
   if (type !== 'oneshot') return [];

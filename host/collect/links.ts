@@ -3,36 +3,34 @@
 import { listAddresses } from '../compare/context.ts';
 import type { Link } from '../findings/facts.ts';
 import type { HostView } from '../findings/view.ts';
-import type { Inspection } from '../model/activity.ts';
 import { mentions } from '../model/change.ts';
+import type { Host } from '../model/host.ts';
 import { listFacts } from '../model/snapshot.ts';
 import { listAliases, listValidStates, readSettings } from './plan-network.ts';
 
 /** A connection that works loses a packet now and then, but not the same one this often. */
 const stuckRetries = 3;
 
-export function judgeLinks<Host extends HostView>(
+export function judgeLinks<View extends HostView>(
+  views: readonly View[],
   hosts: readonly Host[],
-  inspections: readonly Inspection[],
-): readonly Host[] {
-  const findEnd = (id: string) => ({
-    view: hosts.find((host) => host.id === id),
-    inspection: inspections.find(({ host }) => host === id),
-  });
-  return hosts.map((host) => {
-    const from = findEnd(host.id).inspection;
-    if (host.network === null || from === undefined) return host;
-    const links = host.network.links.map((link): Link => {
-      const { view, inspection: to } = findEnd(link.to);
-      if (view === undefined || to === undefined || to === from) return link;
-      const isRuledOut = isStopped(host, view, link) && isMeantToCall(from, to);
+): readonly View[] {
+  const findHost = (id: string) => hosts.find(({ host }) => host === id);
+  return views.map((view) => {
+    const from = findHost(view.id);
+    if (view.network === null || from === undefined) return view;
+    const links = view.network.links.map((link): Link => {
+      const other = views.find(({ id }) => id === link.to);
+      const to = findHost(link.to);
+      if (other === undefined || to === undefined || to === from) return link;
+      const isRuledOut = isStopped(view, other, link) && isMeantToCall(from, to);
       return { ...link, tcp: isRuledOut ? 'blocked' : readConnections(from, link) };
     });
-    return { ...host, network: { ...host.network, links } };
+    return { ...view, network: { ...view.network, links } };
   });
 }
 
-function readConnections({ activity }: Inspection, link: Link): Link['tcp'] {
+function readConnections({ activity }: Host, link: Link): Link['tcp'] {
   const own = activity.connections.filter(
     ({ direction, address, port }) =>
       direction === 'out' && address === link.address && port === link.port,
@@ -61,7 +59,7 @@ function isStopped(from: HostView, to: HostView, { port }: Link): boolean {
 }
 
 /** Two web servers need not reach each other, and a good firewall does not let them. */
-function isMeantToCall(from: Inspection, to: Inspection): boolean {
+function isMeantToCall(from: Host, to: Host): boolean {
   const addresses = listAddresses(to.now);
   const known = listValidStates(from).flatMap((state) => listFacts(state, 'peer'));
   const tried = from.activity.connections.map(({ address }) => address);

@@ -1,9 +1,10 @@
-// Learns from the surveys which ports a service has, and by which addresses and names its hosts reach each other. The functions are pure.
+// Learns which ports a service has, and by which addresses and names its hosts reach each other. The functions are pure.
 import { isIP } from 'node:net';
 import { containsAddress, listAddresses, listCodeLines } from '../compare/context.ts';
 import type { ServicePort } from '../findings/view.ts';
 import { mentions } from '../model/change.ts';
-import { listFacts, type Snapshot, type Survey } from '../model/snapshot.ts';
+import type { Host } from '../model/host.ts';
+import { listFacts, type Snapshot } from '../model/snapshot.ts';
 import { isLoopback } from '../network/addresses.ts';
 import type { Peer } from './read-network.ts';
 
@@ -20,14 +21,14 @@ export function listSockets(snapshot: Snapshot): readonly Socket[] {
 }
 
 /** Returns the present state and the records back to the last planned work, which has made older ones obsolete. */
-export function listValidStates({ now, records }: Survey): readonly Snapshot[] {
+export function listValidStates({ now, records }: Host): readonly Snapshot[] {
   const planned = records.findIndex(({ name }) => name.endsWith('-planned'));
   return [now, ...(planned < 0 ? records : records.slice(0, planned + 1))];
 }
 
 /** Returns the ports that the service has or had on any host. One is public if it was not only on loopback. */
-export function listKnownPorts(surveys: readonly Survey[]): readonly ServicePort[] {
-  const sockets = surveys.flatMap(listValidStates).flatMap(listSockets);
+export function listKnownPorts(hosts: readonly Host[]): readonly ServicePort[] {
+  const sockets = hosts.flatMap(listValidStates).flatMap(listSockets);
   return [...new Set(sockets.map(({ port }) => port))].map((port) => ({
     protocol: 'tcp',
     port,
@@ -35,7 +36,7 @@ export function listKnownPorts(surveys: readonly Survey[]): readonly ServicePort
   }));
 }
 
-export function readSettings({ now }: Survey): string {
+export function readSettings({ now }: Host): string {
   return listFacts(now, 'config')
     .flatMap((path) => listCodeLines(now.files.get(path)?.text))
     .join('\n');
@@ -45,9 +46,9 @@ export function readSettings({ now }: Survey): string {
  * Returns the address by which the other hosts should reach this one: one that they use, or else one on a network of
  * theirs. An address that two hosts have, such as that of a bridge for containers, leads nowhere.
  */
-export function chooseAddress(survey: Survey, surveys: readonly Survey[]): string | undefined {
-  const others = surveys.filter((other) => other !== survey);
-  const own = listAddresses(survey.now)
+export function chooseAddress(host: Host, hosts: readonly Host[]): string | undefined {
+  const others = hosts.filter((other) => other !== host);
+  const own = listAddresses(host.now)
     .filter((address) => !others.some(({ now }) => listAddresses(now).includes(address)))
     .toSorted((a, b) => isIP(a) - isIP(b));
   const connected = others.flatMap(listValidStates).flatMap((state) => listFacts(state, 'peer'));
@@ -57,23 +58,23 @@ export function chooseAddress(survey: Survey, surveys: readonly Survey[]): strin
     .map((line) => line.replace(/ .*/, ''));
   return (
     own.find((address) => connected.includes(address) || mentions(settings, address)) ??
-    own.find((address) => listAliases(survey).includes(address)) ??
+    own.find((address) => listAliases(host).includes(address)) ??
     own.find((address) => networks.some((network) => containsAddress(network, address))) ??
     own[0]
   );
 }
 
 /** Returns each port of each host that other hosts should be able to connect to now. */
-export function listPeers(surveys: readonly Survey[]): readonly Peer[] {
-  return surveys.flatMap((survey) => {
-    const usual = chooseAddress(survey, surveys);
-    const sockets = listSockets(survey.now);
+export function listPeers(hosts: readonly Host[]): readonly Peer[] {
+  return hosts.flatMap((host) => {
+    const usual = chooseAddress(host, hosts);
+    const sockets = listSockets(host.now);
     return [...new Set(sockets.map(({ port }) => port))].flatMap((port) => {
       const addresses = sockets
         .filter((one) => one.port === port)
         .flatMap((one) => findReachableAddress(one, usual) ?? []);
       const address = addresses.find((one) => one === usual) ?? addresses[0];
-      return address === undefined ? [] : [{ id: survey.host, address, port }];
+      return address === undefined ? [] : [{ id: host.host, address, port }];
     });
   });
 }
@@ -92,28 +93,28 @@ function findReachableAddress({ address }: Socket, usual: string | undefined): s
 }
 
 /** Returns the name by which the operator logs in, and the one that the host gives itself. */
-export function listAliases({ host, now }: Survey): readonly string[] {
+export function listAliases({ host, now }: Host): readonly string[] {
   return [...new Set([host.replace(/.*@/, ''), ...listFacts(now, 'hostname')])];
 }
 
 /** Returns the names of other hosts that the settings use as addresses. Elsewhere such a word may be only a label. */
-export function listPeerNames(survey: Survey, surveys: readonly Survey[]): readonly string[] {
+export function listPeerNames(host: Host, hosts: readonly Host[]): readonly string[] {
   // For example `https://db-b`, `host=db-b`, `server db-b;` or `db-b:2380`.
   const asAddress = /(?<=\/\/|\bhost ?= ?['"]?|\bserver\s+)[\w.-]+|[\w.-]+(?=:\d)/g;
-  const used: readonly string[] = readSettings(survey).match(asAddress) ?? [];
-  const own = listAliases(survey);
-  return [...new Set(surveys.flatMap(listAliases))].filter(
+  const used: readonly string[] = readSettings(host).match(asAddress) ?? [];
+  const own = listAliases(host);
+  return [...new Set(hosts.flatMap(listAliases))].filter(
     (name) => used.includes(name) && !own.includes(name) && !isLoopback(name) && !isIP(name),
   );
 }
 
 /** Returns the names and addresses of this host at which any settings expect TLS on a port of the service. */
-export function listTlsNames(survey: Survey, surveys: readonly Survey[]): readonly string[] {
-  const own = [...listAliases(survey), ...listAddresses(survey.now)];
-  const ports = listKnownPorts(surveys).map(({ port }) => port);
+export function listTlsNames(host: Host, hosts: readonly Host[]): readonly string[] {
+  const own = [...listAliases(host), ...listAddresses(host.now)];
+  const ports = listKnownPorts(hosts).map(({ port }) => port);
   // For example `https://db-b:2380` or `https://[fd00::2]`.
   const url = /https:\/\/(?:([\w.-]+)|\[([\da-f:]+)\])(?::(\d+))?/g;
-  const urls = [...surveys.map(readSettings).join('\n').matchAll(url)];
+  const urls = [...hosts.map(readSettings).join('\n').matchAll(url)];
   return own.filter((name) =>
     urls.some(
       ([, plain, bracketed, port = '443']) =>

@@ -1,9 +1,9 @@
-// Learns from the surveys what to look at on a host, and turns that into commands. The functions are pure.
+// Decides what to look at on a host, and turns that into commands. The functions are pure.
 import { isBelow } from '../compare/context.ts';
 import type { ServicePort } from '../findings/view.ts';
 import { quoteWords } from '../model/change.ts';
-import type { Sections } from '../model/sections.ts';
-import { isHealthy, listFacts, readProperty, type Survey } from '../model/snapshot.ts';
+import type { Host } from '../model/host.ts';
+import { fromBytes, listFacts, readProperty } from '../model/snapshot.ts';
 import type { Commands } from '../shell/script.ts';
 import { listNameCommands, listRouteCommands, writeVolumeCommand } from './commands.ts';
 import {
@@ -31,7 +31,7 @@ export type HostPlan = {
   readonly host: string;
   readonly user: string;
   readonly program: string | undefined;
-  /** The survey has run a health check. */
+  /** The service has a health check. */
   readonly hasProfile: boolean;
   /** It has passed that check, or else it is active and listens. */
   readonly responds: boolean;
@@ -50,73 +50,63 @@ export type HostPlan = {
 const mostFolders = 8;
 const mostCertificates = 20;
 
-export function planHost(
-  unit: string,
-  survey: Survey,
-  surveys: readonly Survey[],
-  hasProfile: boolean,
-): HostPlan {
-  const { host, now } = survey;
+export function planHost(unit: string, host: Host, hosts: readonly Host[]): HostPlan {
+  const { now, isHealthy } = host;
+  const hasProfile = host.healthCheck !== undefined;
   const user = readProperty(now, 'User') || 'root';
-  const known = listKnownPorts(surveys);
+  const known = listKnownPorts(hosts);
   const open = known.filter(({ port }) => listSockets(now).some((one) => one.port === port));
   // A service that has no port anywhere is not expected to listen.
-  const responds = isHealthy(now) && (hasProfile || open.length > 0 || known.length === 0);
+  const responds = isHealthy && (hasProfile || open.length > 0 || known.length === 0);
   return {
     unit,
-    host,
+    host: host.host,
     user,
-    program: /path=(\/\S+)/.exec(decode(readProperty(now, 'ExecStart')))?.[1],
+    program: /path=(\/\S+)/.exec(fromBytes(readProperty(now, 'ExecStart')))?.[1],
     hasProfile,
     responds,
-    folders: listFolders(survey, surveys, user).slice(0, mostFolders),
-    certificates: listCertificates(survey).slice(0, mostCertificates),
-    tlsNames: listTlsNames(survey, surveys),
+    folders: listFolders(host, hosts, user).slice(0, mostFolders),
+    certificates: listCertificates(host).slice(0, mostCertificates),
+    tlsNames: listTlsNames(host, hosts),
     // A service that responds does not need the ports that it once had.
     ports: responds ? open : known,
-    address: chooseAddress(survey, surveys),
-    aliases: listAliases(survey),
-    peerNames: listPeerNames(survey, surveys),
-    peers: listPeers(surveys),
+    address: chooseAddress(host, hosts),
+    aliases: listAliases(host),
+    peerNames: listPeerNames(host, hosts),
+    peers: listPeers(hosts),
   };
 }
 
-/** A survey has one character for each byte. */
-function decode(bytes: string): string {
-  return Buffer.from(bytes, 'latin1').toString();
-}
-
-function listFolders(survey: Survey, surveys: readonly Survey[], user: string): readonly Folder[] {
-  const { now } = survey;
-  const states = surveys.flatMap(listValidStates);
+function listFolders(host: Host, hosts: readonly Host[], user: string): readonly Folder[] {
+  const { now } = host;
+  const states = hosts.flatMap(listValidStates);
   const listEntries = (path: string) => states.flatMap(({ files }) => files.get(path) ?? []);
-  // The survey has the target of a link as well.
+  // The snapshot has the target of a link as well.
   const isLink = (path: string) => now.files.get(path)?.type === 'l';
   const declared = listFacts(now, 'data').filter((path) => !isLink(path));
   if (declared.length > 0)
-    return declared.map((path) => ({ path: decode(path), isDeclared: true, isWritten: true }));
+    return declared.map((path) => ({ path: fromBytes(path), isDeclared: true, isWritten: true }));
   const named = listFacts(now, 'uses')
     .filter((path) => /^\/(var\/lib|srv)\/./.test(path) && !isLink(path))
     .filter((path) => listEntries(path).some(({ type }) => type === 'd'));
   return named
     .filter((path) => !named.some((inner) => inner !== path && isBelow(inner, path)))
     .map((path) => ({
-      path: decode(path),
+      path: fromBytes(path),
       isDeclared: false,
       isWritten: path.startsWith('/var/lib/') || listEntries(path).some((one) => one.user === user),
     }));
 }
 
 /** Leaves out the system's bundle of authorities, in which some have always expired. */
-function listCertificates({ now }: Survey): readonly string[] {
+function listCertificates({ now }: Host): readonly string[] {
   return listFacts(now, 'uses')
     .filter((path) => /\.(pem|crt|cer|cert|crl)$/.test(path) && now.files.get(path)?.type === 'f')
     .filter((path) => !/ca-certificates\.crt$|ca-bundle[^/]*$|^\/etc\/ssl\/cert\.pem$/.test(path))
-    .map(decode);
+    .map(fromBytes);
 }
 
-/** `sections` are those of the examination. */
-export function listCommands(plan: HostPlan, sections: Sections): Commands {
+export function listCommands(plan: HostPlan, { storage }: Host): Commands {
   const { program, folders, certificates, peers } = plan;
   const hasOthers = peers.some(({ id }) => id !== plan.host);
   const commands: Record<string, string> = {
@@ -125,7 +115,7 @@ export function listCommands(plan: HostPlan, sections: Sections): Commands {
   };
   if (program !== undefined) commands['program'] = quoteWords('print_unrunnable', program);
   for (const [index, folder] of folders.entries()) {
-    commands[`volume:${index}`] = writeVolumeCommand(folder.path, sections);
+    commands[`volume:${index}`] = writeVolumeCommand(folder.path, storage);
     const check = chooseAccessCheck(folder, plan);
     if (check !== undefined) commands[`access:${index}`] = quoteWords(check, folder.path);
   }

@@ -1,11 +1,12 @@
-// From the output of shell/network.sh to the facts of a host's network. The functions are pure.
+// Joins a host's network with its answers about names, routes and peers, for the findings. The functions are pure.
 
 import type { Link, Network } from '../findings/facts.ts';
-import { linesOf, type Section, type Sections } from '../model/sections.ts';
+import type { HostNetwork } from '../model/network.ts';
+import type { Section, Sections } from '../model/sections.ts';
 import { type End, listFlows } from '../network/blocks.ts';
-import { type OwnEnd, readHostNetwork, type UsualEnd } from '../network/host.ts';
 import { findRoute } from '../network/routes.ts';
 import { findLimiter } from '../network/shaping.ts';
+import { type OwnEnd, traceTraffic, type UsualEnd } from '../network/traffic.ts';
 
 /** A TCP port of a host that runs the service. A host may have several. */
 export type Peer = End & { readonly id: string; readonly port: number };
@@ -16,18 +17,25 @@ const unknownNameCode = 2;
 const probeCodes = { refused: 7, timedOut: 28, untrusted: 60 } as const;
 
 /** The sections of a link have the index of its peer in their names. UDP is left to the caller. */
-export function readNetwork(sections: Sections, peers: readonly Peer[], usual: UsualEnd): Network {
-  const names = readNames(sections);
+export function readNetwork(
+  network: HostNetwork,
+  answers: Sections,
+  peers: readonly Peer[],
+  usual: UsualEnd,
+): Network {
+  const names = readNames(answers);
   const ends = peers.map((one) => ({ ...one, address: names[one.address]?.[0] ?? one.address }));
-  const { own, ...host } = readHostNetwork(sections, ends, usual);
+  const { own, blocks } = traceTraffic(network, ends, usual);
   return {
-    ...host,
-    dropping: listDroppingRules(sections),
+    interfaces: network.interfaces,
+    listeners: network.listeners,
+    blocks,
+    dropping: listDroppingRules(network),
     names,
     links: peers.map((peer, index) => ({
-      ...readLink(peer, index, sections),
-      route: findRoute(sections.get(`route:${index}`)?.lines ?? [], own?.device),
-      ...(own && readPath(sections, own, ends[index] ?? peer)),
+      ...readLink(peer, index, answers),
+      route: findRoute(answers.get(`route:${index}`)?.lines ?? [], own?.device),
+      ...(own && findPath(network, own, ends[index] ?? peer)),
     })),
   };
 }
@@ -44,9 +52,9 @@ export function readNames(sections: Sections, kind = 'name'): Network['names'] {
 }
 
 /** Leaves out the rules for containers, and those for broken packets. */
-function listDroppingRules(sections: Sections): readonly string[] {
-  const nft = linesOf(sections, 'nftables').filter((line) => /(^|\s)(drop|reject)\b/.test(line));
-  const iptables = linesOf(sections, 'iptables').filter((line) =>
+function listDroppingRules({ filter }: HostNetwork): readonly string[] {
+  const nft = (filter?.nftables ?? []).filter((line) => /(^|\s)(drop|reject)\b/.test(line));
+  const iptables = (filter?.iptables ?? []).filter((line) =>
     /-j (DROP|REJECT)|^:(IN|OUT)PUT DROP/.test(line),
   );
   return [...nft, ...iptables]
@@ -54,11 +62,15 @@ function listDroppingRules(sections: Sections): readonly string[] {
     .filter((line) => !/hook forward|^-A (FORWARD|DOCKER)|ct state invalid/.test(line));
 }
 
-function readPath(sections: Sections, own: OwnEnd, peer: End): Pick<Link, 'neighbour' | 'limiter'> {
+function findPath(
+  { shaping, neighbours }: HostNetwork,
+  own: OwnEnd,
+  peer: End,
+): Pick<Link, 'neighbour' | 'limiter'> {
   const limiters = listFlows(own, peer, own.device)
     .filter(({ packet }) => packet.direction === 'out')
-    .flatMap(({ packet }) => findLimiter(linesOf(sections, 'shaping'), packet) ?? []);
-  const entry = linesOf(sections, 'neighbours').find((line) =>
+    .flatMap(({ packet }) => findLimiter(shaping, packet) ?? []);
+  const entry = neighbours.find((line) =>
     line.startsWith(`${peer.address} dev ${own.device} lladdr `),
   );
   return {

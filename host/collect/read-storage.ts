@@ -1,9 +1,9 @@
-// From the output of shell/storage.sh and probes.sh to the facts of a data folder, its volume and a certificate. The functions are pure.
+// Reads a host's answers about a data folder, its volume and a certificate, as shell/probes.sh prints them. The functions are pure.
 import { X509Certificate } from 'node:crypto';
 import type { Certificate, DeniedPath, PathUsage, Volume } from '../findings/facts.ts';
 import { largestOf, readRoom } from '../model/disk-usage.ts';
-import { linesOf, readRows, type Sections } from '../model/sections.ts';
-import { readStorage, type Storage } from '../model/storage.ts';
+import { linesOf, type Sections } from '../model/sections.ts';
+import { type Fillers, type Mount, readFillers, type Storage } from '../model/storage.ts';
 
 export function readDenied(sections: Sections, suffix = ''): readonly DeniedPath[] {
   return linesOf(sections, `access${suffix}`).flatMap((line) => {
@@ -12,31 +12,15 @@ export function readDenied(sections: Sections, suffix = ''): readonly DeniedPath
   });
 }
 
-/** Returns the facts about the volumes that can be written to. A read-only one, such as an image, is always full. */
-export function listStorageLines(sections: Sections): readonly string[] {
-  const mounts = readMounts(linesOf(sections, 'mounts'));
-  const volumes = linesOf(sections, 'volumes').filter((line) => {
-    const top = / (\/.*)/.exec(line)?.[1];
-    if (top === undefined || /^\/(?:proc|sys|dev)(?:\/|$)/.test(top)) return false;
-    return !mounts.findLast(({ target }) => target === top)?.isReadOnly;
-  });
-  const fillers = [...sections.keys()].filter((name) => name.startsWith('fillers:'));
-  return [
-    ...volumes.map((line) => `volume\t${line}`),
-    ...fillers.flatMap((name) => linesOf(sections, name)),
-  ];
-}
-
 /** `suffix` tells the sections of several folders apart. */
-export function readVolume(sections: Sections, suffix = ''): Volume | null {
+export function readVolume(storage: Storage, sections: Sections, suffix = ''): Volume | null {
   const [path = '', mountPoint = '', figures = '', ...own] = linesOf(sections, `volume${suffix}`);
   if (!/^\d+( \d+){4,5}$/.test(figures)) return null;
-  const mounts = readMounts(linesOf(sections, 'mounts'));
+  const { mounts, fstab } = storage;
   const mounted = listMountsAbove(path, mounts);
-  const unmounted = listMountsAbove(path, readMounts(linesOf(sections, 'fstab'))).find(
+  const unmounted = listMountsAbove(path, fstab).find(
     ({ target }) => mounted.length > 0 && !mounted.some((mount) => mount.target === target),
   );
-  const storage = readStorage(readRows([...listStorageLines(sections), ...own]));
   const isHere = (place: { readonly path: string }) =>
     (listMountsAbove(place.path, mounts).at(-1)?.target ?? mountPoint) === mountPoint;
   return {
@@ -44,7 +28,7 @@ export function readVolume(sections: Sections, suffix = ''): Volume | null {
     readOnly: mounted.at(-1)?.isReadOnly ?? false,
     unmounted: unmounted?.target ?? null,
     ...readRoom(figures),
-    ...listFillers(storage, isHere),
+    ...listFillers([storage, readFillers(own)], isHere),
   };
 }
 
@@ -52,9 +36,12 @@ export function readVolume(sections: Sections, suffix = ''): Volume | null {
 const notableBytes = 512 * 1_024;
 
 function listFillers(
-  { folders, largeFiles, heldFiles }: Storage,
+  found: readonly Fillers[],
   isHere: (place: { readonly path: string }) => boolean,
 ): Pick<Volume, 'largest' | 'mostFiles' | 'held'> {
+  const folders = found.flatMap((one) => one.folders);
+  const largeFiles = found.flatMap((one) => one.largeFiles);
+  const heldFiles = found.flatMap((one) => one.heldFiles);
   const sortHere = <Place extends PathUsage>(places: readonly Place[]) =>
     places.filter(isHere).toSorted((left, right) => right.amount - left.amount);
   const sizes = [...folders, ...largeFiles]
@@ -72,18 +59,6 @@ function listFillers(
     mostFiles: largestOf(sortHere(folders.map(({ path, files }) => ({ path, amount: files })))),
     held: sortHere(held).slice(0, 3),
   };
-}
-
-type Mount = { readonly target: string; readonly isReadOnly: boolean };
-
-function readMounts(lines: readonly string[]): readonly Mount[] {
-  return lines.map((line) => {
-    const [target = '', , options = ''] = line.split(' ');
-    return {
-      target: target.replaceAll('\\x20', ' '),
-      isReadOnly: options.split(',').includes('ro'),
-    };
-  });
 }
 
 /** Returns the outermost first. */

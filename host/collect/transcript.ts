@@ -1,12 +1,15 @@
-// From what a host has printed in its examination to the one model that findings, leads and changes read. The functions are pure.
-
-import type { Offset } from '../findings/facts.ts';
-import { type Activity, type Inspection, parseActivity } from '../model/activity.ts';
-import { ChangesError, type ErrorKind } from '../model/error.ts';
+// The one parser: from what a host has printed in its examination to the model of the host. The functions are pure.
+import { readActivity } from '../model/activity.ts';
+import type { ErrorKind } from '../model/error.ts';
+import { listGaps, type Topics } from '../model/gaps.ts';
+import type { Host, HostBasics } from '../model/host.ts';
+import { readJournalLine } from '../model/journal.ts';
 import { maskLine, quoteText } from '../model/mask.ts';
+import { readHostNetwork } from '../model/network.ts';
 import { linesOf, type Sections } from '../model/sections.ts';
-import { parseSurvey, type Survey } from '../model/snapshot.ts';
-import { listStorageLines } from './read-storage.ts';
+import { fromBytes, readParts, readRecords, readSnapshot } from '../model/snapshot.ts';
+import { readStorage } from '../model/storage.ts';
+import { readProperties, readUnit } from '../model/unit.ts';
 
 /** The answers of a host as they have come. A recording keeps these, and nothing that was made of them. */
 export type Transcript = {
@@ -20,91 +23,88 @@ export type Transcript = {
     | { readonly kind: 'ended'; readonly said: string };
 };
 
-export type Inspected = {
-  readonly inspections: readonly Inspection[];
-  /** The hosts that could not be inspected. `unsupported`: the host has no systemd of its own. */
-  readonly failures: readonly {
-    readonly host: string;
-    readonly kind: ErrorKind;
-    readonly reason: string;
-  }[];
+/** Why a host could not be examined. `unsupported`: it has no systemd of its own. */
+export type HostFailure = {
+  readonly host: string;
+  readonly kind: ErrorKind;
+  readonly reason: string;
 };
 
-/** Returns the host's time in Unix milliseconds, and how far that can be from the operator's. */
-export function readClock({ sections, between: [asked, answered] }: Transcript) {
+export type HostResults = {
+  readonly examined: readonly Host[];
+  readonly failures: readonly HostFailure[];
+};
+
+const basicTopics: Topics = {
+  log: { what: 'the log' },
+  exits: { what: 'the log' },
+  addresses: { what: 'the addresses' },
+  sockets: { what: 'the ports' },
+  nftables: { what: 'the packet filter' },
+  iptables: { what: 'the packet filter' },
+  mounts: { what: 'the mounts' },
+};
+
+const incomplete = 'its answer is incomplete';
+
+/** Reads what a host reports first. The examination may still be going on. */
+export function readBasics({ host, sections, between: [asked, answered] }: Transcript): HostBasics {
   const now = Math.round(1_000 * Number(linesOf(sections, 'clock')[0]));
-  const offset: Offset = [now - answered, now - asked];
-  return Number.isNaN(now) ? undefined : { now, offset };
+  return {
+    host,
+    clock: Number.isNaN(now) ? undefined : { now, offset: [now - answered, now - asked] },
+    isRoot: linesOf(sections, 'user')[0] === '0',
+    properties: readProperties(sections),
+    unit: readUnit(sections),
+    log: linesOf(sections, 'log').flatMap(readJournalLine),
+    failureLog: linesOf(sections, 'exits').flatMap(readJournalLine),
+    network: readHostNetwork(sections),
+    storage: readStorage(sections),
+    gaps: listGaps(sections, Object.keys(basicTopics), basicTopics),
+  };
 }
 
-/** Returns why the transcript has no survey, if it has none. */
-function findFailure({
-  host,
-  sections,
-  ending,
-}: Transcript): Inspected['failures'][number] | undefined {
-  const survey = sections.get('survey');
-  if (survey?.code === 0 && survey.lines.includes('part\tend')) return undefined;
+/** Reads an examination of this depth that has ended. An answer that was cut off is a failure. */
+export function readHost(transcript: Transcript, depth: 'survey' | 'whole'): Host | HostFailure {
+  const { host, sections } = transcript;
+  const parts = readParts(linesOf(sections, 'survey'));
+  if (!parts.has('end')) return explainFailure(transcript);
+  const basics = readBasics(transcript);
+  const now = readSnapshot(parts, 'now');
+  const activityLines = (parts.get('activity') ?? []).map(fromBytes);
+  const activity = readActivity(activityLines, sections, basics.storage);
+  if (now === undefined || (depth === 'whole' && Number.isNaN(activity.at)))
+    return { host, kind: 'could-not', reason: incomplete };
+  const [code = ''] = linesOf(sections, 'health');
+  const check = sections.get('health-check');
+  return {
+    ...basics,
+    isHealthy: code === '0',
+    healthCheck: check && {
+      code: Number(code),
+      lines: check.lines.map((line) => line.replaceAll('\t', ' ')),
+    },
+    now,
+    records: readRecords(parts),
+    activity,
+  };
+}
+
+export function readHosts(transcripts: readonly Transcript[]): HostResults {
+  const results = transcripts.map((transcript) => readHost(transcript, 'whole'));
+  return {
+    examined: results.filter((one) => 'now' in one),
+    failures: results.filter((one) => 'reason' in one),
+  };
+}
+
+/** Returns why a transcript has no whole survey. */
+function explainFailure({ host, sections, ending }: Transcript): HostFailure {
   if (ending.kind === 'unsupported' || sections.get('unit')?.lines.length === 0)
     return { host, kind: 'unsupported', reason: 'it has no systemd of its own' };
   const report = (reason: string) => ({ host, kind: 'could-not', reason }) as const;
+  const survey = sections.get('survey');
   if (survey?.code === 1) return report(`its answer is damaged; ${survey.lines.join('')}`);
   if (ending.kind !== 'ended') return report('timed out');
-  return report(quoteText(maskLine(ending.said)) || 'its answer is incomplete');
-}
-
-const toBytes = (text: string): string => Buffer.from(text).toString('latin1');
-const fromBytes = (bytes: string): string => Buffer.from(bytes, 'latin1').toString();
-
-/** The log and the health check are collected once, for the findings and for the survey. Throws if there is no survey. */
-export function readSurvey(transcript: Transcript): Survey {
-  const { host, sections } = transcript;
-  const failure = findFailure(transcript);
-  if (failure !== undefined) {
-    const hint = `check that \`ssh ${host} sudo -n true\` works, fix the cause, and run the same command again`;
-    const { kind, reason } = failure;
-    throw new ChangesError(kind, `${host}: ${reason}`, kind === 'could-not' ? hint : undefined);
-  }
-  const lines = linesOf(sections, 'survey');
-  return parseSurvey(
-    host,
-    [
-      ...lines.slice(0, lines.indexOf('part\tactivity')),
-      'part\tnow',
-      ...linesOf(sections, 'log').map((line) => `log\t${toBytes(line)}`),
-      ...(linesOf(sections, 'health')[0] === '0' ? ['run\tHealthy=yes'] : []),
-      'part\tend',
-    ].join('\n'),
-  );
-}
-
-function readActivity({ sections }: Transcript): Activity | undefined {
-  const survey = linesOf(sections, 'survey');
-  const [code = ''] = linesOf(sections, 'health');
-  const check = sections.get('health-check');
-  const lines = [
-    fromBytes(survey.slice(survey.indexOf('part\tactivity')).join('\n')),
-    ...linesOf(sections, 'sockets'),
-    ...linesOf(sections, 'counters'),
-    ...listStorageLines(sections),
-    ...linesOf(sections, 'silent-shares').map((top) => `silent\t${top}`),
-    ...(check ? [`health\t${code}`, ...check.lines.map((line) => `checked\t${line}`)] : []),
-    ...['counters', 'volumes', 'sockets']
-      .filter((name) => sections.get(name)?.code !== 0)
-      .map((name) => `unmeasured\t${name}`),
-  ];
-  return parseActivity(lines.join('\n'));
-}
-
-export function readInspections(transcripts: readonly Transcript[]): Inspected {
-  const inspections: Inspection[] = [];
-  const failures: Inspected['failures'][number][] = [];
-  for (const transcript of transcripts) {
-    const { host } = transcript;
-    const failure = findFailure(transcript);
-    const activity = failure ? undefined : readActivity(transcript);
-    if (activity !== undefined) inspections.push({ ...readSurvey(transcript), activity });
-    else failures.push(failure ?? { host, kind: 'could-not', reason: 'its answer is incomplete' });
-  }
-  return { inspections, failures };
+  return report(quoteText(maskLine(ending.said)) || incomplete);
 }

@@ -2,13 +2,12 @@
 import { beginExamination, type Examination, finishExaminations } from '../collect/examination.ts';
 import { examineUnit } from '../collect/examine.ts';
 import { listInstances } from '../collect/instances.ts';
-import { readProperties } from '../collect/read-unit.ts';
-import { type Inspected, readInspections, type Transcript } from '../collect/transcript.ts';
+import { type HostResults, readBasics, readHosts, type Transcript } from '../collect/transcript.ts';
 import { formatList } from '../findings/format.ts';
 import { ChangesError } from '../model/error.ts';
-import { readProperty } from '../model/snapshot.ts';
 import type { Fleet } from '../shell/call.ts';
 import type { Run } from '../shell/ssh.ts';
+import { requireKnownUnit } from './list.ts';
 import { noUnit, type Overview, reachOverview } from './overview.ts';
 import { reachVerdict, type Verdict } from './verdict.ts';
 
@@ -16,16 +15,18 @@ import { reachVerdict, type Verdict } from './verdict.ts';
 export type Progress = (line: string) => void;
 
 /** A host that has not answered by then cannot say what its unit stands for. */
-const glanceMs = 7_000;
+const basicsMs = 7_000;
 
 /** Resolves to one verdict, or for a wrapper to that of each of its instances. */
 export async function examineService(fleet: Fleet, say: Progress): Promise<readonly Verdict[]> {
   const { unit, hosts } = fleet;
   const begin = (part: Fleet) => part.hosts.map((host) => beginExamination(part, host, 'whole'));
   const examinations = begin(fleet);
-  const glances = await awaitGlances(unit, hosts, examinations, say);
-  const silent = glances.filter(({ sections }) => !sections.has('unit')).map(({ host }) => host);
-  const instances = listInstances(unit, glances).map((instance) => ({
+  const transcripts = await awaitBasics(unit, hosts, examinations, say);
+  const silent = transcripts
+    .filter(({ sections }) => !sections.has('unit'))
+    .map(({ host }) => host);
+  const instances = listInstances(unit, transcripts.map(readBasics)).map((instance) => ({
     ...fleet,
     unit: instance.unit,
     hosts: hosts.filter((host) => instance.hosts.includes(host) || silent.includes(host)),
@@ -40,7 +41,7 @@ export async function examineService(fleet: Fleet, say: Progress): Promise<reado
   return [...(countsItself ? [own] : []), ...parts].map(({ verdict }) => verdict);
 }
 
-async function awaitGlances(
+async function awaitBasics(
   unit: string,
   hosts: readonly string[],
   examinations: readonly Examination[],
@@ -49,28 +50,28 @@ async function awaitGlances(
   const states: string[] = [];
   const pending = new Set(hosts);
   say(`Waiting for ${formatList(hosts)}`);
-  const note = (glance: Transcript): Transcript => {
-    pending.delete(glance.host);
-    const state = readProperties(glance.sections)?.['ActiveState'];
-    if (state !== undefined && unit !== noUnit) states.push(`${state} on ${glance.host}`);
+  const note = (transcript: Transcript): Transcript => {
+    const { host, properties } = readBasics(transcript);
+    pending.delete(host);
+    const state = properties['ActiveState'];
+    if (state !== undefined && unit !== noUnit) states.push(`${state} on ${host}`);
     const known = states.length === 0 ? '' : `${unit}.service is ${formatList(states)}. `;
     const awaited = pending.size === 0 ? 'a second of measurement' : formatList([...pending]);
     say(`${known}Waiting for ${awaited}`);
-    return glance;
+    return transcript;
   };
-  return await Promise.all(examinations.map(({ until }) => until('glance', glanceMs).then(note)));
+  return await Promise.all(examinations.map(({ basics }) => basics(basicsMs).then(note)));
 }
 
 async function judgeService(fleet: Fleet, examinations: readonly Examination[]) {
   const { unit, hosts } = fleet;
-  const transcripts = await finishExaminations(examinations);
-  const inspected = readInspections(transcripts);
-  requireAnswer(inspected);
-  requireService(unit, inspected);
-  const examined = await examineUnit(fleet, transcripts, inspected.inspections);
+  const results = readHosts(await finishExaminations(examinations));
+  requireAnswer(results);
+  requireKnownUnit(unit, results.examined);
+  const found = await examineUnit(fleet, results.examined);
   return {
-    verdict: reachVerdict({ unit, hosts, ...inspected, ...examined }),
-    isRecorded: inspected.inspections.some(({ records }) => records.length > 0),
+    verdict: reachVerdict({ unit, hosts, ...results, ...found }),
+    isRecorded: results.examined.some(({ records }) => records.length > 0),
   };
 }
 
@@ -97,32 +98,20 @@ export async function examineHosts(
   const examinations = hosts.map((host) => beginExamination({ unit: noUnit, run }, host, 'whole'));
   const [transcripts] = await Promise.all([
     finishExaminations(examinations),
-    awaitGlances(noUnit, hosts, examinations, say),
+    awaitBasics(noUnit, hosts, examinations, say),
   ]);
-  const inspected = readInspections(transcripts);
-  requireAnswer(inspected);
-  return reachOverview(inspected);
+  const results = readHosts(transcripts);
+  requireAnswer(results);
+  return reachOverview(results);
 }
 
 /** Throws if no host could be examined. */
-export function requireAnswer({ inspections, failures }: Inspected): void {
+export function requireAnswer({ examined, failures }: HostResults): void {
   const [failure] = failures;
-  if (inspections.length === 0 && failure !== undefined)
+  if (examined.length === 0 && failure !== undefined)
     throw new ChangesError(
       'could-not',
       failures.map(({ host, reason }) => `${host}: ${reason}`).join('; '),
       `check that \`ssh ${failure.host} sudo -n systemctl --version\` works`,
-    );
-}
-
-function requireService(unit: string, { inspections }: Inspected): void {
-  const isUnknown = inspections.every(
-    ({ now, records }) => records.length === 0 && readProperty(now, 'LoadState') === 'not-found',
-  );
-  if (isUnknown)
-    throw new ChangesError(
-      'usage',
-      `No host has ${unit}.service, or a record of it`,
-      'check the name after --unit',
     );
 }

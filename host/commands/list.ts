@@ -1,14 +1,15 @@
 // The command `list`: what changed on the hosts since the service last worked.
 import { beginExamination } from '../collect/examination.ts';
-import { readSurvey } from '../collect/transcript.ts';
+import { type HostFailure, readHost } from '../collect/transcript.ts';
 import type { Subject } from '../compare/context.ts';
 import { type Choice, chooseNext, type Entry, rankChanges, type Veto } from '../compare/rank.ts';
 import { formatObject, formatTime, showChange } from '../compare/show.ts';
 import { ties } from '../model/change.ts';
-import { ChangesError, keepExpected } from '../model/error.ts';
+import { ChangesError } from '../model/error.ts';
+import type { Host } from '../model/host.ts';
 import { listErrors, listPastReverts, pickErrors } from '../model/logs.ts';
 import { maskLikelySecrets, quoteBytes, shieldQuote } from '../model/mask.ts';
-import { daySeconds, isHealthy, readProperty, type Survey } from '../model/snapshot.ts';
+import { daySeconds, readProperty } from '../model/snapshot.ts';
 import type { Fleet } from '../shell/call.ts';
 import { formatChange, formatDetail, formatHeading, formatOrigin, type Report } from './report.ts';
 
@@ -20,12 +21,12 @@ export type Inquiry = Fleet &
     readonly isBrief?: boolean;
     /** The command that shows the evidence other than changes. */
     readonly doctor?: string;
-    readonly findVeto?: (surveys: readonly Survey[]) => Promise<Veto>;
+    readonly findVeto?: (examined: readonly Host[]) => Promise<Veto>;
   };
 
-export type Examination = {
-  readonly surveys: readonly Survey[];
-  /** The errors of the hosts that could not be surveyed. */
+export type FoundChanges = {
+  readonly examined: readonly Host[];
+  /** The errors of the hosts that could not be examined. */
   readonly failures: readonly ChangesError[];
   readonly entries: readonly Entry[];
 };
@@ -36,14 +37,11 @@ const mostEntries = 10;
 const mostBriefEntries = 2;
 const mostBriefDiffLines = 3;
 
-/**
- * Refuses a unit that no host knows, which is probably misspelled. A caller with a built-in profile is sure of the
- * name.
- */
-function requireKnownUnit({ unit, profile }: Inquiry, surveys: readonly Survey[]): void {
-  const knowsUnit = ({ now, records }: Survey) =>
+/** Refuses a unit that none of these hosts knows, which is probably misspelled. */
+export function requireKnownUnit(unit: string, hosts: readonly Host[]): void {
+  const knowsUnit = ({ now, records }: Host) =>
     records.length > 0 || readProperty(now, 'LoadState') !== 'not-found';
-  if (profile || surveys.length === 0 || surveys.some(knowsUnit)) return;
+  if (hosts.length === 0 || hosts.some(knowsUnit)) return;
   throw new ChangesError(
     'usage',
     `No host has ${unit}.service, or a record of it`,
@@ -59,37 +57,45 @@ function narrowToHost(entries: readonly Entry[], node: string): readonly Entry[]
   });
 }
 
-/** Surveys the hosts and ranks their changes. It fails if no host answers, or if the chosen one does not. */
-export async function examineHosts(inquiry: Inquiry): Promise<Examination> {
+function toError({ host, kind, reason }: HostFailure): ChangesError {
+  const hint = `check that \`ssh ${host} sudo -n true\` works, fix the cause, and run the same command again`;
+  return new ChangesError(kind, `${host}: ${reason}`, kind === 'could-not' ? hint : undefined);
+}
+
+/** Examines the hosts and ranks their changes. It fails if no host answers, or if the chosen one does not. */
+export async function findChanges(inquiry: Inquiry): Promise<FoundChanges> {
   const { node } = inquiry;
   const hosts = node === undefined ? inquiry.hosts : [node, ...inquiry.hosts];
-  const answers = await Promise.all(
-    [...new Set(hosts)].map((host) =>
-      beginExamination(inquiry, host, 'survey').whole().then(readSurvey).catch(keepExpected),
-    ),
+  const transcripts = await Promise.all(
+    [...new Set(hosts)].map((host) => beginExamination(inquiry, host, 'survey').whole()),
   );
-  const surveys = answers.filter((one) => 'now' in one);
+  const answers = transcripts
+    .map((transcript) => readHost(transcript, 'survey'))
+    .map((one) => ('reason' in one ? toError(one) : one));
+  const examined = answers.filter((one) => 'now' in one);
   const failures = answers.filter((one) => one instanceof ChangesError);
   // The chosen host was asked first. Without one, the first error stands for all if no host has answered.
   const [first] = answers;
-  const isFirstNeeded = node !== undefined || surveys.length === 0;
+  const isFirstNeeded = node !== undefined || examined.length === 0;
   if (isFirstNeeded && first instanceof ChangesError && first.kind !== 'unsupported') throw first;
-  requireKnownUnit(inquiry, surveys);
-  const entries = rankChanges(inquiry, surveys, await inquiry.findVeto?.(surveys));
-  if (node === undefined) return { surveys, failures, entries };
+  // A caller with a built-in profile is sure of the unit's name.
+  if (!inquiry.profile) requireKnownUnit(inquiry.unit, examined);
+  const entries = rankChanges(inquiry, examined, await inquiry.findVeto?.(examined));
+  if (node === undefined) return { examined, failures, entries };
   return {
-    surveys: surveys.filter(({ host }) => host === node),
+    examined: examined.filter(({ host }) => host === node),
     failures,
     entries: narrowToHost(entries, node),
   };
 }
 
 /** Describes a host for `--json`: its health, its last record, and what was taken back on it during the last day. */
-function showHost({ host, now, records }: Survey) {
-  const error = isHealthy(now) ? undefined : pickErrors(listErrors(now))[0]?.text;
+function showHost(examined: Host) {
+  const { host, now, records, isHealthy } = examined;
+  const error = isHealthy ? undefined : pickErrors(listErrors(examined))[0]?.text;
   return {
     host,
-    healthy: isHealthy(now),
+    healthy: isHealthy,
     last_record: formatTime(records[0]?.at),
     last_error: error === undefined ? null : quoteBytes(maskLikelySecrets(error)),
     truncated: readProperty(now, 'Truncated') === 'yes',
@@ -135,7 +141,7 @@ function formatBriefDetails(entry: Entry): readonly string[] {
 
 /** Formats the few lines of a chat message: the likeliest changes, and what weakens the answer. */
 function formatBrief(
-  { entries, failures }: Examination,
+  { entries, failures }: FoundChanges,
   hosts: readonly ShownHost[],
   { worthTrying, askAbout }: Choice,
 ): readonly string[] {
@@ -185,7 +191,7 @@ function formatResult({ worthTrying, askAbout }: Choice): string {
 /** Formats the whole answer for a terminal. A change that the last line names is shown, however low it ranks. */
 function formatList(
   inquiry: Inquiry,
-  { entries, failures }: Examination,
+  { entries, failures }: FoundChanges,
   hosts: readonly ShownHost[],
   choice: Choice,
 ): readonly string[] {
@@ -210,10 +216,10 @@ function formatList(
 }
 
 export async function listChanges(inquiry: Inquiry): Promise<Report> {
-  const examination = await examineHosts(inquiry);
-  const { surveys, failures, entries } = examination;
+  const found = await findChanges(inquiry);
+  const { examined, failures, entries } = found;
   const choice = chooseNext(entries);
-  const hosts = surveys.map(showHost);
+  const hosts = examined.map(showHost);
   return {
     json: {
       hosts,
@@ -223,7 +229,7 @@ export async function listChanges(inquiry: Inquiry): Promise<Report> {
       ask_the_owner: choice.askAbout?.findings[0].id ?? null,
     },
     lines: inquiry.isBrief
-      ? formatBrief(examination, hosts, choice)
-      : formatList(inquiry, examination, hosts, choice),
+      ? formatBrief(found, hosts, choice)
+      : formatList(inquiry, found, hosts, choice),
   };
 }

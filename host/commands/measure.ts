@@ -2,7 +2,7 @@
 import { InvalidArgumentError } from 'commander';
 import { beginExamination } from '../collect/examination.ts';
 import { readTwice } from '../collect/gauges.ts';
-import { readInspections } from '../collect/transcript.ts';
+import { readHosts } from '../collect/transcript.ts';
 import { type Gauge, type Measure, readGauge, resources } from '../evidence/gauges.ts';
 import { type Lead, rankLeads } from '../evidence/lead.ts';
 import { findHeavyUnits, listLargestUsers } from '../evidence/load.ts';
@@ -81,9 +81,9 @@ async function examineHost(host: string, mountPoint: string, run: Run): Promise<
   const script = `WANTED_VOLUME=${quoteWords(mountPoint)}`;
   const addition = { script, command: 'true', variables: [], option: '' };
   const transcript = await beginExamination({ unit: noUnit, run }, host, 'whole', addition).whole();
-  const inspected = readInspections([transcript]);
-  requireAnswer(inspected);
-  const [scene] = createScenes({ hosts: [host], unit: noUnit }, inspected.inspections);
+  const results = readHosts([transcript]);
+  requireAnswer(results);
+  const [scene] = createScenes({ hosts: [host], unit: noUnit }, results.examined);
   if (scene === undefined) throw new Error('A host that has answered has a scene');
   return scene;
 }
@@ -91,7 +91,7 @@ async function examineHost(host: string, mountPoint: string, run: Run): Promise<
 function listUsers(scene: Scene, { resource, object }: Measure): readonly Lead[] {
   if (resource === 'connections') return [];
   if (resource !== 'space' && resource !== 'inodes') return findHeavyUnits(scene);
-  const volume = scene.activity.volumes.find(({ mountPoint }) => mountPoint === object);
+  const volume = scene.storage.volumes.find(({ mountPoint }) => mountPoint === object);
   if (volume) return listFillers({ volume, lacksBytes: resource === 'space' }, scene, [scene]);
   // The folder of an unmounted volume would pass for one with much room.
   throw new ChangesError(

@@ -1,6 +1,5 @@
 // `runbook-doctor` for a unit that is no service, such as a socket or a timer: its own state, and the service that it starts.
 import { askFurther } from '../collect/examination.ts';
-import { readProperties } from '../collect/read-unit.ts';
 import type { HostState } from '../evidence/state.ts';
 import { quoteLog } from '../evidence/words.ts';
 import { createFinding } from '../findings/finding.ts';
@@ -8,6 +7,7 @@ import { groupBy, quoteWords } from '../model/change.ts';
 import { ChangesError } from '../model/error.ts';
 import { quoteText } from '../model/mask.ts';
 import { linesOf, type Sections } from '../model/sections.ts';
+import { readProperties } from '../model/unit.ts';
 import { sectionScript } from '../shell/script.ts';
 import type { Run } from '../shell/ssh.ts';
 import { examineService, type Progress, requireAnswer } from './doctor.ts';
@@ -45,7 +45,7 @@ export async function examineOtherUnit(
 /** systemd quotes a name that has a backslash, and doubles the backslash. */
 function listStarted(answers: ReadonlyMap<string, Sections>) {
   const started = [...answers].flatMap(([host, sections]) =>
-    (readProperties(sections)?.['Triggers'] ?? '')
+    (readProperties(sections)['Triggers'] ?? '')
       .split(' ')
       .map((name) => name.replaceAll('"', '').replaceAll('\\\\', '\\'))
       .filter((name) => name.endsWith('.service'))
@@ -61,9 +61,9 @@ function listStarted(answers: ReadonlyMap<string, Sections>) {
 export function judgeOtherUnit(name: string, answers: ReadonlyMap<string, Sections>): Verdict {
   const hosts = [...answers.keys()];
   const failures = [...answers]
-    .filter(([, sections]) => readProperties(sections) === null)
+    .filter(([, sections]) => readProperties(sections)['LoadState'] === undefined)
     .map(([host]) => ({ host, kind: 'could-not', reason: 'systemctl has not answered' }) as const);
-  if (failures.length === hosts.length) requireAnswer({ inspections: [], failures });
+  if (failures.length === hosts.length) requireAnswer({ examined: [], failures });
   const states = [...answers].flatMap(([host, sections]) => describeTrouble(host, sections));
   if (states.filter(({ kind }) => kind === 'absent').length === hosts.length)
     throw new ChangesError('usage', `No host has ${name}`, 'check the name after --unit');
@@ -91,11 +91,7 @@ export function judgeOtherUnit(name: string, answers: ReadonlyMap<string, Sectio
 }
 
 function describeTrouble(host: string, sections: Sections): readonly HostState[] {
-  const {
-    LoadState: load,
-    ActiveState: state,
-    Result: result = '',
-  } = readProperties(sections) ?? {};
+  const { LoadState: load, ActiveState: state, Result: result = '' } = readProperties(sections);
   if (load === undefined || state === 'active') return [];
   if (load === 'not-found' && state !== 'failed')
     return [{ host, kind: 'absent', text: 'does not exist', lastError: undefined }];

@@ -1,6 +1,6 @@
 // `runbook-doctor` without a unit: which file systems are short of room, which units use the most of a host, and which have failed.
-import type { Gap } from '../collect/gaps.ts';
-import type { Inspected } from '../collect/transcript.ts';
+
+import type { HostResults } from '../collect/transcript.ts';
 import { listRecentDenials } from '../evidence/denials.ts';
 import { findFailedUnits, listFailedUnits } from '../evidence/failed-units.ts';
 import { type Lead, rankLeads, strengths } from '../evidence/lead.ts';
@@ -8,9 +8,10 @@ import { findHeavyUnits, listLargestUsers } from '../evidence/load.ts';
 import { createScenes, type Scene } from '../evidence/scene.ts';
 import { formatEvidence, listLeadsJson, quoteMark, screenLines } from '../evidence/screen.ts';
 import { isShortOfInodes, isShortOfSpace, listSpaceLeads } from '../evidence/space.ts';
+import type { Gap } from '../model/gaps.ts';
 import { quoteText } from '../model/mask.ts';
 
-/** An inspection is made for one unit, which the leads then leave out. No host has this one, so none is left out. */
+/** An examination is made for one unit, which the leads then leave out. No host has this one, so none is left out. */
 export const noUnit = 'runbook-doctor-overview';
 
 /** One line of the conclusion, such as "Most CPU" on a host, with the unit or the mount point as its object. */
@@ -20,14 +21,14 @@ export type Overview = {
   readonly hosts: readonly string[];
   readonly observations: readonly Observation[];
   readonly leads: readonly Lead[];
-  readonly failures: Inspected['failures'];
+  readonly failures: HostResults['failures'];
   /** What could not be measured on the other hosts. */
   readonly gaps: readonly (Gap & { readonly host: string })[];
 };
 
-export function reachOverview(inspected: Inspected): Overview {
-  const hosts = [...inspected.inspections, ...inspected.failures].map(({ host }) => host);
-  const scenes = createScenes({ hosts, unit: noUnit }, inspected.inspections);
+export function reachOverview(results: HostResults): Overview {
+  const hosts = [...results.examined, ...results.failures].map(({ host }) => host);
+  const scenes = createScenes({ hosts, unit: noUnit }, results.examined);
   const leads = scenes.flatMap((scene) => [
     ...listSpaceLeads(scene, scenes),
     ...findHeavyUnits(scene),
@@ -38,15 +39,15 @@ export function reachOverview(inspected: Inspected): Overview {
     hosts: scenes.map(({ host }) => host),
     observations: scenes.flatMap(observe),
     leads: rankLeads(leads),
-    failures: inspected.failures,
+    failures: results.failures,
     gaps: scenes.flatMap(({ host, activity }) => activity.gaps.map((gap) => ({ host, ...gap }))),
   };
 }
 
 function observe(scene: Scene): readonly Observation[] {
-  const { host, activity } = scene;
+  const { host, storage } = scene;
   const observations: Observation[] = [];
-  for (const volume of activity.volumes) {
+  for (const volume of storage.volumes) {
     const object = quoteText(volume.mountPoint);
     if (isShortOfSpace(volume)) observations.push({ host, kind: 'Short of space', object });
     if (isShortOfInodes(volume)) observations.push({ host, kind: 'Short of inodes', object });

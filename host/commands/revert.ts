@@ -5,10 +5,11 @@ import { formatObject, showChange } from '../compare/show.ts';
 import { listKeys, type TracedChange } from '../compare/trace.ts';
 import { actsAtOnce, type Plan, quoteWords, reverseDiff } from '../model/change.ts';
 import { ChangesError } from '../model/error.ts';
+import type { Host } from '../model/host.ts';
 import { quoteBytes, shieldQuote } from '../model/mask.ts';
-import { readProperty, type Survey } from '../model/snapshot.ts';
+import { readProperty } from '../model/snapshot.ts';
 import { callHost } from '../shell/call.ts';
-import { examineHosts, formatFailures, type Inquiry } from './list.ts';
+import { findChanges, formatFailures, type Inquiry } from './list.ts';
 import { formatDetail, type Report } from './report.ts';
 
 export const formatRestart = (isNeeded: boolean): string =>
@@ -56,9 +57,9 @@ function listCautions({ hadWildcardAddress, owner }: TracedChange): readonly str
   return cautions;
 }
 
-function isDown(surveys: readonly Survey[], host: string): boolean {
-  return surveys.some(
-    (survey) => survey.host === host && readProperty(survey.now, 'ActiveState') !== 'active',
+function isDown(examined: readonly Host[], host: string): boolean {
+  return examined.some(
+    (one) => one.host === host && readProperty(one.now, 'ActiveState') !== 'active',
   );
 }
 
@@ -101,7 +102,7 @@ export async function revertChange(
       'Expected --node or --dry-run',
       'take a change back on one host, and measure before the next',
     );
-  const { entries, failures, surveys } = await examineHosts(inquiry);
+  const { entries, failures, examined } = await findChanges(inquiry);
   const findings = entries.find((entry) => entry.findings[0].id === id)?.findings;
   if (findings === undefined)
     return {
@@ -113,7 +114,7 @@ export async function revertChange(
     };
   const [first] = findings;
   const plan = requirePlan(first);
-  const needsRestart = plan.needsRestart || isDown(surveys, first.host);
+  const needsRestart = plan.needsRestart || isDown(examined, first.host);
   const commands = plan.steps.map(({ run }) => run);
   // A revert that needs no restart can cut the node off at once, so the cluster must be able to spare it.
   if (inquiry.node !== undefined && actsAtOnce(commands, plan.needsRestart))

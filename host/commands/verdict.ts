@@ -1,6 +1,6 @@
 // What `runbook-doctor` concludes about a service from the examination of its hosts, and how it prints that. The functions are pure.
-import type { Gap } from '../collect/gaps.ts';
-import type { Inspected } from '../collect/transcript.ts';
+
+import type { HostFailure, HostResults } from '../collect/transcript.ts';
 import { listAnswers } from '../evidence/answers.ts';
 import { findHostPremise, weighFindings } from '../evidence/doubts.ts';
 import { listOwnLines } from '../evidence/errors.ts';
@@ -29,9 +29,10 @@ import {
 import { formatCommand, formatFinding, formatList } from '../findings/format.ts';
 import { groupShared } from '../findings/shared.ts';
 import { groupBy, quoteWords } from '../model/change.ts';
+import type { Gap } from '../model/gaps.ts';
 import { readProperty } from '../model/snapshot.ts';
 
-export type Examination = Inspected & {
+export type Examination = HostResults & {
   /** Without `.service`. */
   readonly unit: string;
   readonly hosts: readonly string[];
@@ -56,16 +57,14 @@ export type Verdict = {
   readonly unmeasured: readonly string[];
 };
 
-export function reachVerdict(examined: Examination): Verdict {
-  const { unit, hosts, inspections, failures } = examined;
-  const scenes = createScenes({ unit, hosts }, inspections);
-  const found = examined.findings.filter((finding) => !isFalseAlarm(finding, scenes));
-  const signs = scenes.flatMap((scene) =>
-    weighSigns(scene, found, examined.called?.get(scene.host)),
-  );
+export function reachVerdict(given: Examination): Verdict {
+  const { unit, hosts, examined, failures } = given;
+  const scenes = createScenes({ unit, hosts }, examined);
+  const found = given.findings.filter((finding) => !isFalseAlarm(finding, scenes));
+  const signs = scenes.flatMap((scene) => weighSigns(scene, found, given.called?.get(scene.host)));
   const { findings, evidence } = weighFindings(
     found,
-    gatherEvidence({ unit, hosts }, inspections, signs),
+    gatherEvidence({ unit, hosts }, examined, signs),
     findHostPremise,
   );
   const problems = findings
@@ -88,7 +87,7 @@ export function reachVerdict(examined: Examination): Verdict {
     ],
     notices: findings.filter(({ severity }) => severity === 'notice'),
     evidence: { ...evidence, states: evidence.states.filter(({ host }) => !idle.includes(host)) },
-    gaps: examined.gaps,
+    gaps: given.gaps,
     idle,
     unmeasured: scenes.filter((scene) => !isSeenWorking(scene)).map(({ host }) => host),
   };
@@ -99,15 +98,12 @@ const servedSeconds = 5 * 60;
 
 /** It takes a health check that passes, a client that was served lately, or a job's last run. That the unit is active is not enough. */
 function isSeenWorking(scene: Scene): boolean {
-  const { health, service, at } = scene.activity;
-  if (health?.code === 0) return true;
+  const { healthCheck, properties, activity } = scene;
+  if (healthCheck?.code === 0) return true;
   if (isIdle(scene))
-    return (
-      service.properties['Type'] === 'oneshot' &&
-      Boolean(service.properties['ExecMainExitTimestamp'])
-    );
+    return properties['Type'] === 'oneshot' && Boolean(properties['ExecMainExitTimestamp']);
   return listAnswers(listOwnLines(scene)).some(
-    (answer) => answer.status < 400 && answer.at > at - servedSeconds,
+    (answer) => answer.status < 400 && answer.at > activity.at - servedSeconds,
   );
 }
 
@@ -182,7 +178,7 @@ function reportFault(
   return [createFinding('cause-unknown', fault.severity, { id: host }, content)];
 }
 
-export function reportUnreached({ host, reason }: Inspected['failures'][number]): Finding<string> {
+export function reportUnreached({ host, reason }: HostFailure): Finding<string> {
   return createFinding(
     'host-unreachable',
     'critical',

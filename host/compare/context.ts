@@ -1,8 +1,9 @@
 // Two states of a host, and what they tell about the service: its paths, ports and peers.
 import { BlockList, isIP } from 'node:net';
 import { mentions, subtract } from '../model/change.ts';
+import type { Host } from '../model/host.ts';
 import { listErrors } from '../model/logs.ts';
-import { listFacts, type Snapshot, type Survey } from '../model/snapshot.ts';
+import { listFacts, type Snapshot } from '../model/snapshot.ts';
 
 export type Subject = {
   readonly unit: string;
@@ -13,24 +14,25 @@ export type Subject = {
   readonly furtherErrors?: ReadonlyMap<string, readonly string[]>;
 };
 
-export type Context = Subject & {
-  readonly before: Snapshot;
-  readonly now: Snapshot;
-  readonly surveys: readonly Survey[];
-  /** The service's recent errors, one a line. */
-  readonly error: string;
-  /** The text of all its settings, then and now. */
-  readonly settings: string;
-  readonly ports: readonly string[];
-  /** The addresses of its peers and clients. */
-  readonly peers: readonly string[];
-  /** The paths of its settings, then and now. */
-  readonly config: readonly string[];
-  readonly program: readonly string[];
-  readonly data: readonly string[];
-  /** All of those paths, and those that its settings name. */
-  readonly used: readonly string[];
-};
+export type Context = Subject &
+  Pick<Host, 'now' | 'records' | 'isHealthy'> & {
+    readonly before: Snapshot;
+    /** All hosts that have answered. */
+    readonly examined: readonly Host[];
+    /** The service's recent errors, one a line. */
+    readonly error: string;
+    /** The text of all its settings, then and now. */
+    readonly settings: string;
+    readonly ports: readonly string[];
+    /** The addresses of its peers and clients. */
+    readonly peers: readonly string[];
+    /** The paths of its settings, then and now. */
+    readonly config: readonly string[];
+    readonly program: readonly string[];
+    readonly data: readonly string[];
+    /** All of those paths, and those that its settings name. */
+    readonly used: readonly string[];
+  };
 
 export type FactsDiff = { readonly removed: readonly string[]; readonly added: readonly string[] };
 export type ChangedFact = readonly [name: string, from: string, to: string];
@@ -61,11 +63,6 @@ export const splitWords = (line: string): readonly string[] =>
 
 export function listAddresses(snapshot: Snapshot): readonly string[] {
   return listFacts(snapshot, 'address').map((line) => line.replace(/[/ ].*/, ''));
-}
-
-/** Returns the records of the host that is being compared, newest first. */
-export function listRecords({ now, surveys }: Context): readonly Snapshot[] {
-  return surveys.find((one) => one.now === now)?.records ?? [];
 }
 
 /** Returns the addresses and networks in a text, such as `10.0.0.0/8` and `fd00::1`. */
@@ -129,9 +126,10 @@ function listNamedPeers({ hosts }: Subject, before: Snapshot, settings: string):
 export function createContext(
   subject: Subject,
   before: Snapshot,
-  now: Snapshot,
-  surveys: readonly Survey[],
+  host: Host,
+  examined: readonly Host[],
 ): Context {
+  const { now, records, isHealthy } = host;
   const listBoth = (kind: string) => [
     ...new Set([...listFacts(before, kind), ...listFacts(now, kind)]),
   ];
@@ -146,16 +144,17 @@ export function createContext(
     ...listBoth('peer'),
     ...(settings.match(addressBeforePort) ?? []),
   ]);
-  const host = surveys.find((one) => one.now === now)?.host ?? '';
   const errors = [
-    ...listErrors(now).map(({ text }) => text),
-    ...(subject.furtherErrors?.get(host) ?? []),
+    ...listErrors(host).map(({ text }) => text),
+    ...(subject.furtherErrors?.get(host.host) ?? []),
   ];
   return {
     ...subject,
     before,
     now,
-    surveys,
+    records,
+    isHealthy,
+    examined,
     config,
     program,
     data,

@@ -10,8 +10,8 @@ import {
   ties,
   type Verdict,
 } from '../model/change.ts';
-import { type FileEntry, isHealthy } from '../model/snapshot.ts';
-import { type Context, isBelow, listCodeLines, listRecords } from './context.ts';
+import type { FileEntry } from '../model/snapshot.ts';
+import { type Context, isBelow, listCodeLines } from './context.ts';
 import { describePair, listChangedPairs, type Pair } from './file-pair.ts';
 import { compareForeign } from './foreign.ts';
 import { reasons } from './guards.ts';
@@ -37,9 +37,9 @@ function findLinkGuard(context: Context, pair: Pair, isUsed: boolean): string | 
   const { path, old, file } = pair;
   if (!leadsToProgram(context, path))
     return isUsed ? 'it may lead to other data or keys' : reasons.foreign;
-  const [lastRecord] = listRecords(context);
+  const [lastRecord] = context.records;
   const hasRun =
-    file && (isHealthy(context.now) || lastRecord?.files.get(path)?.content === readTarget(file));
+    file && (context.isHealthy || lastRecord?.files.get(path)?.content === readTarget(file));
   if (hasRun) return 'the new release may have changed the data, so it needs a planned rollback';
   const isReplacedByFile = file !== undefined && file.type !== 'l';
   const hasTarget =
@@ -99,7 +99,7 @@ const writeListCommand = (path: string): string =>
 /** Describes a changed secret. It is never shown or taken back, because the old one may have been revoked. */
 function compareSecret(context: Context, pair: Pair): Change {
   // Keys come and go while all is well.
-  const tie = isHealthy(context.now) ? ties.possible : ties.applied;
+  const tie = context.isHealthy ? ties.possible : ties.applied;
   const isUsed = context.used.includes(pair.path);
   const verdict = isUsed ? { tie, why: usedByService } : { tie: ties.none };
   const remedy = { reason: reasons.secret, command: writeListCommand(pair.path) };
@@ -123,7 +123,7 @@ function compareWhole(context: Context, pair: Pair): readonly Change[] {
   const isProgram = isInRelease(context, path);
   const verdict = { tie: ties.likely, why: usedByService, isReadAtStart: isProgram };
   // A release's scripts are small enough to be recorded, so a broken one can be written back.
-  if (old?.text && isProgram && !isHealthy(context.now)) {
+  if (old?.text && isProgram && !context.isHealthy) {
     const steps = [planWrite(path, file, old, old.text)];
     return [describeWhole(context, pair, verdict, { steps, needsRestart: true })];
   }

@@ -2,7 +2,7 @@
 import { subtract } from '../model/change.ts';
 import { maskLine } from '../model/mask.ts';
 import { listFacts, readProperty } from '../model/snapshot.ts';
-import { type Context, isBelow, listCodeLines, listRecords } from './context.ts';
+import { type Context, isBelow, listCodeLines } from './context.ts';
 import { isSecretFile } from './secrets.ts';
 import { type Edit, keyOf } from './statements.ts';
 
@@ -108,7 +108,7 @@ function isMistypedPath(context: Context, from: readonly string[], to: readonly 
   const { now } = context;
   const isUnused = (path: string) =>
     listFacts(now, 'uses').includes(path) &&
-    ![now, ...listRecords(context)].some(({ files }) => files.has(path));
+    ![now, ...context.records].some(({ files }) => files.has(path));
   return to.length > 0 && to.every(isUnused) && from.every((path) => now.files.has(path));
 }
 

@@ -2,13 +2,12 @@
 // None of it shows that the host ever worked otherwise, so nothing of it is taken back.
 import { posix } from 'node:path';
 import { type Change, ties } from '../model/change.ts';
+import type { Host } from '../model/host.ts';
 import {
   daySeconds,
   type FileEntry,
-  isHealthy,
   listFacts,
   type Snapshot,
-  type Survey,
   sumText,
 } from '../model/snapshot.ts';
 import { type Context, createContext, listAddresses, type Subject } from './context.ts';
@@ -61,7 +60,7 @@ function adaptPeer(peer: Snapshot, now: Snapshot): Snapshot {
 
 function listDifferences(context: Context, hasPeer: boolean): readonly Change[] {
   return compareStates(context).map((change) => {
-    const explainsSickness = change.tie >= ties.likely && !isHealthy(context.now);
+    const explainsSickness = change.tie >= ties.likely && !context.isHealthy;
     return {
       ...change,
       what: hasPeer ? `${change.what}, compared with a peer` : change.what,
@@ -117,11 +116,12 @@ function listRecentPackages(context: Context): readonly Change[] {
 
 export function guessChanges(
   subject: Subject,
-  { now }: Survey,
-  surveys: readonly Survey[],
+  host: Host,
+  examined: readonly Host[],
 ): { readonly context: Context; readonly changes: readonly Change[] } {
-  const peer = surveys.find((one) => one.now !== now && isHealthy(one.now));
-  const context = createContext(subject, peer ? adaptPeer(peer.now, now) : now, now, surveys);
+  const { now } = host;
+  const peer = examined.find((one) => one !== host && one.isHealthy);
+  const context = createContext(subject, peer ? adaptPeer(peer.now, now) : now, host, examined);
   const differences = listDifferences(context, peer !== undefined);
   const files = listRecentFiles(context, differences);
   return { context, changes: [...differences, ...files, ...listRecentPackages(context)] };

@@ -47,10 +47,10 @@ function restoreNames(old: string, present: string, names: readonly string[]): s
   return kept.replace(/[^\n]$/, '$&\n') + missing.join('');
 }
 
-/** Returns whether the name is that of a surveyed host which has moved, and the file has followed it. */
-function isCorrected({ surveys }: Context, name: string, from: string, to: string): boolean {
+/** Returns whether the name is that of an examined host which has moved, and the file has followed it. */
+function isCorrected({ examined }: Context, name: string, from: string, to: string): boolean {
   const addresses = resolveName(to, name);
-  return surveys.some(({ host, now }) => {
+  return examined.some(({ host, now }) => {
     const own = listAddresses(now);
     return (
       host === name &&

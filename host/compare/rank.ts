@@ -14,7 +14,7 @@
 //
 // The points were set by hand, so that these orders hold. They were not fitted to measurements.
 import { type ChangeSubject, groupBy } from '../model/change.ts';
-import { isHealthy, type Survey } from '../model/snapshot.ts';
+import type { Host } from '../model/host.ts';
 import type { Subject } from './context.ts';
 import { type TracedChange, traceHost } from './trace.ts';
 
@@ -138,14 +138,14 @@ function applyVeto(change: TracedChange, veto: Veto | undefined): TracedChange {
 /** Returns the changes of all hosts by score. Of those with the same score, the latest comes first. */
 export function rankChanges(
   subject: Subject,
-  surveys: readonly Survey[],
+  examined: readonly Host[],
   veto?: Veto,
 ): readonly Entry[] {
-  const changes = surveys
-    .flatMap((survey) => groupById(traceHost(subject, survey, surveys)))
+  const changes = examined
+    .flatMap((host) => groupById(traceHost(subject, host, examined)))
     .map(([latest]) => applyVeto(latest, veto))
     .sort((left, right) => Number(right.isSick) - Number(left.isSick) || right.score - left.score);
-  const sickHosts = surveys.filter(({ now }) => !isHealthy(now)).length;
+  const sickHosts = examined.filter(({ isHealthy }) => !isHealthy).length;
   const readTime = ({ findings }: Entry) => findings[0].at ?? 0;
   return groupById(changes)
     .map((findings) => createEntry(findings, sickHosts))

@@ -1,6 +1,6 @@
 // All changes between two states of a host.
 import type { Change } from '../model/change.ts';
-import { isHealthy, listFacts, type Snapshot } from '../model/snapshot.ts';
+import { listFacts, type Snapshot } from '../model/snapshot.ts';
 import { compareAccess, compareAttributes } from './access.ts';
 import { type Context, isBelow } from './context.ts';
 import { compareFiles } from './files.ts';
@@ -44,10 +44,10 @@ function locateFolder(snapshot: Snapshot, folder: string): string {
 }
 
 /** Returns whether a data folder of the sick service is gone, or now lies on another file system. */
-function hasLostData({ before, now, data }: Context): boolean {
+function hasLostData({ before, now, data, isHealthy }: Context): boolean {
   const isInPlace = (folder: string) =>
     now.files.has(folder) && locateFolder(before, folder) === locateFolder(now, folder);
-  return !isHealthy(now) && data.some((folder) => before.files.has(folder) && !isInPlace(folder));
+  return !isHealthy && data.some((folder) => before.files.has(folder) && !isInPlace(folder));
 }
 
 export function compareStates(context: Context): readonly Change[] {

@@ -1,6 +1,7 @@
 // Follows one host back through its records, and finds when each change came, who made it, and what it weighs there.
 import { posix } from 'node:path';
 import type { Change } from '../model/change.ts';
+import type { Host } from '../model/host.ts';
 import {
   type Author,
   createAuthorSearch,
@@ -8,14 +9,7 @@ import {
   type PastRevert,
 } from '../model/logs.ts';
 import { secretMarker } from '../model/mask.ts';
-import {
-  daySeconds,
-  isHealthy,
-  listFacts,
-  type Snapshot,
-  type Survey,
-  sumText,
-} from '../model/snapshot.ts';
+import { daySeconds, listFacts, type Snapshot, sumText } from '../model/snapshot.ts';
 import { type Context, createContext, type Subject } from './context.ts';
 import { guessChanges } from './guess.ts';
 import { compareStates } from './states.ts';
@@ -41,7 +35,7 @@ export type TracedChange = Change & {
 };
 
 /** A host with what its logs say. */
-type History = Survey & {
+type History = Host & {
   /** The reverts that have not been undone. */
   readonly reverts: readonly PastRevert[];
   readonly searchAuthor: ReturnType<typeof createAuthorSearch>;
@@ -84,7 +78,7 @@ export function findOwner(texts: readonly (string | undefined)[]): string | unde
 }
 
 function traceChange(
-  { host, now, records, reverts, searchAuthor }: History,
+  { host, now, records, isHealthy, reverts, searchAuthor }: History,
   { context, age }: Round,
   change: Change,
   isReturn: boolean,
@@ -103,7 +97,7 @@ function traceChange(
     ...change,
     id,
     host,
-    isSick: !isHealthy(now),
+    isSick: !isHealthy,
     score,
     evidence: change.why === undefined ? evidence : [change.why, ...evidence],
     isNamedInError: circumstances.isNamedInError,
@@ -116,7 +110,7 @@ function traceChange(
 }
 
 /** Counts the records that are not from before planned work. Only these are states to go back to. */
-function countReachable({ now, records }: Survey): number {
+function countReachable({ now, records }: Host): number {
   const [superseded = ''] = listFacts(now, 'superseded');
   const newer = records.filter(({ name }) => name > superseded);
   const planned = newer.findIndex(({ name }) => name.endsWith('-planned'));
@@ -159,23 +153,23 @@ function traceRounds(
 /** Returns the changes of one host, those since its last record first. */
 export function traceHost(
   subject: Subject,
-  survey: Survey,
-  surveys: readonly Survey[],
+  host: Host,
+  examined: readonly Host[],
 ): readonly TracedChange[] {
-  const { now, records } = survey;
+  const { now, records } = host;
   const history = {
-    ...survey,
+    ...host,
     reverts: listPastReverts(now).filter(({ isUndone }) => !isUndone),
     searchAuthor: createAuthorSearch(now),
   };
   if (records.length === 0) {
-    const round = { ...guessChanges(subject, survey, surveys), age: 0 };
+    const round = { ...guessChanges(subject, host, examined), age: 0 };
     return round.changes.map((change) => traceChange(history, round, change, false));
   }
-  const reachable = countReachable(survey);
+  const reachable = countReachable(host);
   // One more record shows what the planned work itself changed.
   const rounds = records.slice(0, reachable + 1).map((record, age) => {
-    const context = createContext(subject, record, now, surveys);
+    const context = createContext(subject, record, host, examined);
     return { age, context, changes: compareStates(context) };
   });
   return traceRounds(history, rounds, reachable);

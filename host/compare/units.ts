@@ -9,7 +9,7 @@ import {
   ties,
   type Verdict,
 } from '../model/change.ts';
-import { isHealthy, listFacts, readProperty, type Snapshot } from '../model/snapshot.ts';
+import { listFacts, readProperty, type Snapshot } from '../model/snapshot.ts';
 import { type Context, diffFacts, listCodeLines, splitWords } from './context.ts';
 import { judgeForeignLines } from './foreign.ts';
 import { reasons } from './guards.ts';
@@ -34,10 +34,10 @@ function findMask({ now }: Context, name: string): State | undefined {
 }
 
 /** Describes a service that systemd has frozen or a signal has stopped, with the matching way to wake it. */
-function findPause({ now }: Context, name: string): State | undefined {
+function findPause({ now, isHealthy }: Context, name: string): State | undefined {
   const isFrozen = readProperty(now, 'FreezerState') === 'frozen';
   const isSignalled = readProperty(now, 'State').startsWith('T');
-  if (isHealthy(now) || !(isFrozen || isSignalled)) return undefined;
+  if (isHealthy || !(isFrozen || isSignalled)) return undefined;
   const step = {
     run: writeOrder(isFrozen ? 'thaw' : 'kill --signal=CONT', name),
     undo: writeOrder(isFrozen ? 'freeze' : 'kill --signal=STOP', name),

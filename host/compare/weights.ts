@@ -1,6 +1,6 @@
 // The rules by which one host's errors and records raise or lower the score of a change. rank.ts describes the whole.
 import { type Change, mentions, ties } from '../model/change.ts';
-import { daySeconds, isHealthy, readProperty, type Snapshot } from '../model/snapshot.ts';
+import { daySeconds, readProperty, type Snapshot } from '../model/snapshot.ts';
 import type { Context } from './context.ts';
 
 /** What a host knows about one of its changes. */
@@ -88,7 +88,7 @@ const rules: readonly Rule[] = [
 
 /** `later` are the records that already have the change. */
 export function readCircumstances(
-  { error, before, now }: Context,
+  { error, before, now, isHealthy }: Context,
   change: Change,
   later: readonly Snapshot[],
   isReturn: boolean,
@@ -99,7 +99,7 @@ export function readCircumstances(
     !isReadAtStart || (record.files.get(object)?.changedAt ?? 0) <= readStart(record);
   const isUp =
     readProperty(now, 'SubState') === 'running' &&
-    (isHealthy(now) || now.at - readStart(now) > settledSeconds);
+    (isHealthy || now.at - readStart(now) > settledSeconds);
   const isSameRun = readProperty(before, 'InvocationID') === readProperty(now, 'InvocationID');
   return {
     tie,

@@ -1,7 +1,7 @@
 // Reads an access log: which requests fail, and whether they have recovered. The functions are pure.
 import { groupBy } from '../model/change.ts';
+import type { LogLine } from '../model/journal.ts';
 import { type Answer, readAnswer } from '../model/messages.ts';
-import type { LogLine } from '../model/service-activity.ts';
 
 export type AnswerLine = LogLine & Answer;
 

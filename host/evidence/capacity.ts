@@ -1,6 +1,7 @@
 // Whether a service that has complained of too many clients still has them. The functions are pure.
+
+import type { LogLine } from '../model/journal.ts';
 import { isAboutCapacity } from '../model/messages.ts';
-import type { LogLine } from '../model/service-activity.ts';
 import type { Scene } from './scene.ts';
 
 /** A health check and a replica may always be there. */

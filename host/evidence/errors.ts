@@ -1,5 +1,6 @@
 // Reads the logs of a running service, and tells the errors that still hold from noise and from those that are over.
 import { groupBy, mentions } from '../model/change.ts';
+import type { LogLine } from '../model/journal.ts';
 import {
   findRequest,
   generalize,
@@ -11,7 +12,6 @@ import {
   readAnswer,
   readLevel,
 } from '../model/messages.ts';
-import type { LogLine } from '../model/service-activity.ts';
 import { daySeconds, readProperty } from '../model/snapshot.ts';
 import { listAnswers } from './answers.ts';
 import { isAtCapacity } from './capacity.ts';
@@ -52,9 +52,9 @@ const lastWordsMax = 3;
 const reloadReport = /^Reloaded |SIGHUP|\b(?:reload(?:ed|ing)|reconfiguring)\b/i;
 
 /** Returns when the service last read its settings, which is at its start or at a reload that has not failed. */
-export function findLastLoad({ now, activity }: Scene): number {
+export function findLastLoad({ now, properties, activity }: Scene): number {
   const started = Number(readProperty(now, 'Started'));
-  if (activity.service.properties['ReloadResult'] !== 'success') return started;
+  if (properties['ReloadResult'] !== 'success') return started;
   const reload = activity.service.log.findLast(
     ({ text }) => reloadReport.test(text) && rateLine(text) !== 'error',
   );

@@ -1,6 +1,7 @@
-// From the inspections of some hosts to the state of the service on each, and the leads that an operator should see. The functions are pure.
+// From some hosts to the state of the service on each, and the leads that an operator should see. The functions are pure.
 import type { Subject } from '../compare/context.ts';
 import { rankChanges } from '../compare/rank.ts';
+import type { Host } from '../model/host.ts';
 import { listErrors } from '../model/logs.ts';
 import { rateLine } from '../model/messages.ts';
 import { readProperty } from '../model/snapshot.ts';
@@ -11,7 +12,7 @@ import { type Lead, rankLeads, type Sign } from './lead.ts';
 import { listLoadLeads } from './load.ts';
 import { findComplaints, listLogLeads } from './logs.ts';
 import { findRelapse, type Relapse } from './relapse.ts';
-import { createScenes, type Inspection } from './scene.ts';
+import { createScenes } from './scene.ts';
 import { listSpaceLeads } from './space.ts';
 import { describeState, type HostState } from './state.ts';
 import { findPortHolders, listTrafficLeads } from './traffic.ts';
@@ -34,12 +35,12 @@ export type Evidence = {
  */
 export function gatherEvidence(
   given: Subject,
-  inspections: readonly Inspection[],
+  hosts: readonly Host[],
   signs?: readonly Sign[],
 ): Evidence {
-  const subject = { ...given, furtherErrors: mapFurtherErrors(inspections, signs ?? []) };
-  const scenes = createScenes(subject, inspections);
-  const entries = rankChanges(subject, inspections);
+  const subject = { ...given, furtherErrors: mapFurtherErrors(hosts, signs ?? []) };
+  const scenes = createScenes(subject, hosts);
+  const entries = rankChanges(subject, hosts);
   const described = scenes.map((scene) => ({ scene, state: describeState(scene) }));
   const states = described.map(({ state }) => state);
   const uptimes = new Map(subject.hosts.map((host) => [host, Infinity]));
@@ -73,11 +74,12 @@ export function gatherEvidence(
 
 /** Returns for each host the errors of a failure that are in log files, and those that a running service keeps logging. */
 function mapFurtherErrors(
-  inspections: readonly Inspection[],
+  hosts: readonly Host[],
   signs: readonly Sign[],
 ): ReadonlyMap<string, readonly string[]> {
-  const entries = inspections.map(({ host, now, activity }) => {
-    const filed = listErrors(now, activity.service.log)
+  const entries = hosts.map((examined) => {
+    const { host, activity } = examined;
+    const filed = listErrors(examined, activity.service.log)
       .filter(({ file, text }) => file !== undefined && rateLine(text) === 'error')
       .map(({ text }) => text);
     const open = signs

@@ -8,13 +8,13 @@ import type { Scene } from './scene.ts';
 export function isFalseAlarm({ code, node }: Finding<string>, scenes: readonly Scene[]): boolean {
   const scene = scenes.find(({ host }) => host === node);
   if (scene === undefined) return false;
-  if (code === 'listens-on-loopback') return !scene.isSick && !isMeantToBeReached(scene, scenes);
+  if (code === 'listens-on-loopback') return scene.isHealthy && !isMeantToBeReached(scene, scenes);
   return ['service-stopped', 'start-blocked', 'node-not-answering'].includes(code) && isIdle(scene);
 }
 
 /** Returns whether the unit is not meant to run all the time, and its last run has not failed. */
-export function isIdle({ now, activity }: Scene): boolean {
-  const { properties, units, log } = activity.service;
+export function isIdle({ now, properties, activity }: Scene): boolean {
+  const { units, log } = activity.service;
   if (properties['Result'] !== 'success' || readProperty(now, 'LoadState') !== 'loaded')
     return false;
   // A start that fails because of another unit leaves the result as it was.

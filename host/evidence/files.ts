@@ -135,9 +135,9 @@ function readSettings({
 
 /** Hosts differ on purpose, so a difference is faint unless the error names it. It is never a reason to copy a value. */
 function findOddSettings(scene: Scene, scenes: readonly Scene[]): readonly Lead[] {
-  const peers = scenes.filter((other) => other !== scene && !other.isSick);
+  const peers = scenes.filter((other) => other !== scene && other.isHealthy);
   // Of two healthy hosts that differ, neither is the odd one.
-  if (peers.length < (scene.isSick ? 1 : 2)) return [];
+  if (peers.length < (scene.isHealthy ? 2 : 1)) return [];
   const theirs = peers.map(readSettings);
   const odd = [...readSettings(scene)].filter(([key, { value }]) => {
     const values = new Set(theirs.map((settings) => settings.get(key)?.value));

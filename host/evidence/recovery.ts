@@ -1,6 +1,7 @@
 // Whether what a service has complained of is over, although its log still shows it. The functions are pure.
 import { posix } from 'node:path';
 import { mentions } from '../model/change.ts';
+import type { LogLine } from '../model/journal.ts';
 import {
   findRequest,
   isClientMistake,
@@ -10,7 +11,6 @@ import {
   rateLine,
   readLevel,
 } from '../model/messages.ts';
-import type { LogLine } from '../model/service-activity.ts';
 import { isLoopback } from '../network/addresses.ts';
 import { type AnswerLine, findLastRecovery, listFlappingAnswers } from './answers.ts';
 import { haveClientsGone } from './capacity.ts';
@@ -154,11 +154,11 @@ function hasUnitStarted({ at, text }: LogLine, { activity, ownUnit }: Scene): bo
 }
 
 /** The kernel also says `No space left` when it is out of watches or semaphores. */
-function hasRoomNow({ text }: LogLine, { activity }: Scene): boolean {
+function hasRoomNow({ text }: LogLine, { storage }: Scene): boolean {
   if (
     !/no space left|disk (?:is )?full|ENOSPC/i.test(text) ||
     /watch|inotify|sem|shared mem/i.test(text)
   )
     return false;
-  return !activity.volumes.some((volume) => isShortOfSpace(volume) || isShortOfInodes(volume));
+  return !storage.volumes.some((volume) => isShortOfSpace(volume) || isShortOfInodes(volume));
 }

@@ -1,12 +1,10 @@
 // All that is known about one host, in the form in which the rules for leads read it.
 import { type Context, createContext, listAddresses, type Subject } from '../compare/context.ts';
-import type { Inspection, JournalEntry } from '../model/activity.ts';
-import { isHealthy } from '../model/snapshot.ts';
+import type { JournalEntry } from '../model/activity.ts';
+import type { Host } from '../model/host.ts';
 import { type Job, listJobs } from './jobs.ts';
 
-export type { Inspection };
-
-export type Scene = Inspection & {
+export type Scene = Host & {
   /** Compares the present with the last record, and knows the service's paths, ports and errors. */
   readonly context: Context;
   /** The service's unit, with `.service`. */
@@ -14,28 +12,26 @@ export type Scene = Inspection & {
   /** The service's TCP and UDP ports, on this host or on another. */
   readonly ports: readonly number[];
   readonly addresses: readonly string[];
-  readonly isSick: boolean;
   readonly jobs: readonly Job[];
   /** What systemd has logged about the service. */
   readonly events: readonly JournalEntry[];
 };
 
-export function createScenes(subject: Subject, all: readonly Inspection[]): readonly Scene[] {
+export function createScenes(subject: Subject, all: readonly Host[]): readonly Scene[] {
   const ownUnit = `${subject.unit}.service`;
-  const known = all.map((inspection) => {
-    const { now, records } = inspection;
-    return { inspection, context: createContext(subject, records[0] ?? now, now, all) };
-  });
+  const known = all.map((host) => ({
+    host,
+    context: createContext(subject, host.records[0] ?? host.now, host, all),
+  }));
   const ports = [...new Set(known.flatMap(({ context }) => context.ports))].map(Number);
-  return known.map(({ inspection, context }) => ({
-    ...inspection,
+  return known.map(({ host, context }) => ({
+    ...host,
     context,
     ownUnit,
     ports,
-    addresses: listAddresses(inspection.now),
-    isSick: !isHealthy(inspection.now),
-    jobs: listJobs(inspection.activity, context.used),
-    events: inspection.activity.journal.filter(
+    addresses: listAddresses(host.now),
+    jobs: listJobs(host.activity, context.used),
+    events: host.activity.journal.filter(
       ({ source, unit }) => source === 'systemd' && unit === ownUnit,
     ),
   }));
@@ -47,7 +43,7 @@ export function isOtherUnit({ ownUnit, activity }: Scene, unit: string): boolean
   return unit !== '' && unit !== ownUnit && !isOurs;
 }
 
-/** Returns the name of the inspected host that has this address, or else the address. */
+/** Returns the name of the examined host that has this address, or else the address. */
 export function nameAddress(address: string, scenes: readonly Scene[]): string {
   return scenes.find(({ addresses }) => addresses.includes(address))?.host ?? address;
 }

@@ -4,11 +4,11 @@ import { isBelow } from '../compare/context.ts';
 import { findPaths } from '../compare/guards.ts';
 import { keyOf, parseStatements } from '../compare/statements.ts';
 import { formatList, formatSize } from '../findings/format.ts';
-import type { Folder, VolumeUse } from '../model/activity.ts';
 import { mentions } from '../model/change.ts';
 import { fewInodesShare, largestOf, shortShare } from '../model/disk-usage.ts';
 import { maskLine, quoteBytes, quoteText } from '../model/mask.ts';
 import { listFacts } from '../model/snapshot.ts';
+import type { Folder, VolumeUse } from '../model/storage.ts';
 import { describeRuns } from './actors.ts';
 import { describeJob, describeRunner, type Job } from './jobs.ts';
 import { type Lead, strengths } from './lead.ts';
@@ -28,7 +28,7 @@ export function isShortOfInodes({ inodes, usedInodes }: VolumeUse): boolean {
 }
 
 export function listSpaceLeads(scene: Scene, scenes: readonly Scene[]): readonly Lead[] {
-  return scene.activity.volumes.flatMap((volume) => {
+  return scene.storage.volumes.flatMap((volume) => {
     const lacksBytes = isShortOfSpace(volume);
     if (!lacksBytes && !isShortOfInodes(volume)) return [];
     return listFillers({ volume, lacksBytes }, scene, scenes);
@@ -67,15 +67,15 @@ export function listFillers(
 
 type Filler = Pick<Lead, 'label' | 'object' | 'text' | 'details' | 'outlastsCleanup'>;
 
-export function findVolume({ activity }: Scene, path: string): VolumeUse | undefined {
-  return activity.volumes
+export function findVolume({ storage }: Scene, path: string): VolumeUse | undefined {
+  return storage.volumes
     .filter(({ mountPoint }) => isBelow(path, mountPoint))
     .toSorted((left, right) => right.mountPoint.length - left.mountPoint.length)[0];
 }
 
 function listFullest(scene: Scene, volume: VolumeUse, lacksBytes: boolean): readonly Folder[] {
   const whole = lacksBytes ? volume.used : volume.usedInodes;
-  const places = scene.activity.folders
+  const places = scene.storage.folders
     .filter(({ path }) => findVolume(scene, path) === volume)
     .map((folder) => ({ ...folder, amount: lacksBytes ? folder.bytes : folder.files }))
     .toSorted((left, right) => right.amount - left.amount);
@@ -89,7 +89,7 @@ const unaccounted = { share: 0.3, bytes: 8 * 2 ** 20 };
 
 /** Points out a volume that has much more in use than all its files and deleted files take. */
 function findUnaccounted(scene: Scene, volume: VolumeUse): readonly Filler[] {
-  const { folders, heldFiles, partlyVisited } = scene.activity;
+  const { folders, heldFiles, partlyVisited } = scene.storage;
   const { mountPoint, used } = volume;
   const top = folders.find(({ path }) => path === mountPoint);
   if (top === undefined || partlyVisited.includes(mountPoint)) return [];

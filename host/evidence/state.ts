@@ -28,7 +28,7 @@ export function describeState(scene: Scene): HostState {
   const state = judgeState(scene);
   const isDown = state.kind === 'failing' || state.kind === 'stopped';
   // A service that was stopped in good order has not ended because of its last warning.
-  const errors = listErrors(scene.now, scene.activity.service.log).filter(
+  const errors = listErrors(scene, scene.activity.service.log).filter(
     ({ text }) => state.kind === 'failing' || !/\bwarn/i.test(text),
   );
   const picked = isDown ? pickErrors(errors) : [];
@@ -39,7 +39,7 @@ export function describeState(scene: Scene): HostState {
 }
 
 function judgeState(scene: Scene): Pick<HostState, 'kind' | 'text'> {
-  const { now, isSick } = scene;
+  const { now, isHealthy } = scene;
   const load = readProperty(now, 'LoadState');
   if (load === 'not-found') return { kind: 'absent', text: 'does not exist' };
   if (load === 'masked') return { kind: 'absent', text: 'is masked' };
@@ -48,8 +48,12 @@ function judgeState(scene: Scene): Pick<HostState, 'kind' | 'text'> {
   const starts = listStarts(scene);
   const failures = listRecent(scene, /Failed with result/);
   const isRunning = /^(?:running|exited)$/.test(readProperty(now, 'SubState'));
-  if (failures.length > 0 && (isSick || failures.length > 1) && !(isRunning && wasMended(scene))) {
-    const present = isRunning && !isSick ? 'is running now, but ' : '';
+  if (
+    failures.length > 0 &&
+    (!isHealthy || failures.length > 1) &&
+    !(isRunning && wasMended(scene))
+  ) {
+    const present = isRunning && isHealthy ? 'is running now, but ' : '';
     return { kind: 'failing', text: `${present}${describeFailures(scene, failures)}` };
   }
   if (!isRunning) {
@@ -63,7 +67,7 @@ function judgeState(scene: Scene): Pick<HostState, 'kind' | 'text'> {
       text: `has been started ${starts.length} times since ${since} UTC`,
     };
   }
-  if (isSick) return { kind: 'unwell', text: describeSickness(scene) };
+  if (!isHealthy) return { kind: 'unwell', text: describeSickness(scene) };
   return { kind: 'well', text: 'is running' };
 }
 
@@ -75,8 +79,8 @@ function wasMended({ events, now }: Scene): boolean {
 }
 
 /** Without a health check, a running service is sick only while systemd does not call it active. */
-function describeSickness({ activity, records }: Scene): string {
-  const isChecked = activity.health !== undefined || records.length > 0;
+function describeSickness({ healthCheck, records }: Scene): string {
+  const isChecked = healthCheck !== undefined || records.length > 0;
   return isChecked ? 'is running, but fails its health check' : 'is starting or stopping';
 }
 

@@ -38,7 +38,7 @@ function describeHolder({ jobs, activity }: Scene, { unit, program }: Connection
 }
 
 export function findPortHolders(scene: Scene): readonly Lead[] {
-  if (!scene.isSick) return [];
+  if (scene.isHealthy) return [];
   const { connections } = scene.activity;
   // Without a record, only the error says which port the service wants.
   const refusals = scene.context.error

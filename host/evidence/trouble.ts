@@ -1,8 +1,8 @@
 // What speaks against a service that runs. Nothing here has measured its clients, so the verdict rests on these signs.
 import { formatDuration, formatSize } from '../findings/format.ts';
+import type { LogLine } from '../model/journal.ts';
 import { quoteText } from '../model/mask.ts';
 import { generalize, isEcho, isSystemFailure, rateLine } from '../model/messages.ts';
-import type { LogLine } from '../model/service-activity.ts';
 import { listFacts, readProperty } from '../model/snapshot.ts';
 import type { HeldFile, VolumeUse } from '../model/storage.ts';
 import { listAnswers, listFailingAnswers } from './answers.ts';
@@ -60,7 +60,7 @@ const timedOutCode = 124;
 const checkLinesMax = 3;
 
 /** A check that has failed is a finding already, but its own words may say why. */
-function quoteHealthCheck({ host, activity: { health } }: Scene): readonly Sign[] {
+function quoteHealthCheck({ host, healthCheck: health }: Scene): readonly Sign[] {
   if (health === undefined || health.code === 0) return [];
   const said = health.lines.filter((line) => line.trim() !== '').slice(-checkLinesMax);
   const end =
@@ -195,7 +195,7 @@ function describeFullness({ used, free, inodes, usedInodes }: VolumeUse): string
 
 /** Returns the places to which the service writes. It keeps few of them open, so the folders of its accounts count too. */
 function listWrittenPaths(scene: Scene, error: string): readonly string[] {
-  const { activity, context, ownUnit } = scene;
+  const { activity, storage, context, ownUnit } = scene;
   const accounts = activity.processes
     .filter(({ unit, user }) => unit === ownUnit && user !== 'root')
     .map(({ user }) => user);
@@ -203,7 +203,7 @@ function listWrittenPaths(scene: Scene, error: string): readonly string[] {
     ...activity.service.writes,
     ...context.data,
     ...listNamedPaths(error, scene),
-    ...activity.folders
+    ...storage.folders
       .filter(({ largest }) => accounts.includes(largest.user))
       .map(({ path }) => path),
   ];
@@ -216,12 +216,12 @@ function describeHeld({ path, bytes }: HeldFile): string {
 /** The leads about space say what fills a volume. This says that the service writes there. */
 function findFullVolumes(scene: Scene, error: string): readonly Sign[] {
   const paths = listWrittenPaths(scene, error);
-  return scene.activity.volumes.flatMap((volume): readonly Sign[] => {
+  return scene.storage.volumes.flatMap((volume): readonly Sign[] => {
     const fullness = describeFullness(volume);
     const own = paths.filter((path) => findVolume(scene, path) === volume);
     if (fullness === undefined || own.length === 0) return [];
     const { mountPoint } = volume;
-    const held = scene.activity.heldFiles.filter(({ path }) => own.includes(`${path} (deleted)`));
+    const held = scene.storage.heldFiles.filter(({ path }) => own.includes(`${path} (deleted)`));
     const lead = {
       hosts: [scene.host],
       label: 'Disk',
@@ -239,8 +239,8 @@ function findFullVolumes(scene: Scene, error: string): readonly Sign[] {
 }
 
 function findFailedReload(scene: Scene): readonly Sign[] {
-  const { properties, log } = scene.activity.service;
-  if ((properties['ReloadResult'] ?? 'success') === 'success') return [];
+  const { log } = scene.activity.service;
+  if ((scene.properties['ReloadResult'] ?? 'success') === 'success') return [];
   const begun = log.findLast(({ text }) => text.startsWith('Reloading '))?.at ?? Infinity;
   const error = log.find(
     ({ at, source, text }) => at >= begun && source !== 'systemd' && rateLine(text) === 'error',

@@ -1,5 +1,5 @@
 // Findings about clocks. Only a proven difference counts: a reading is an interval as wide as the request was slow.
-import type { Offset } from './facts.ts';
+import type { Offset } from '../model/host.ts';
 import { createFinding, type Finding } from './finding.ts';
 import { formatDuration } from './format.ts';
 import type { HostView } from './view.ts';

@@ -1,99 +1,30 @@
-// From the hosts of any service to their findings, the likeliest cause first. The functions are pure.
-import {
-  type CertificateUse,
-  checkCertificate,
-  checkRevocationList,
-  type RevocationList,
-} from './certificates.ts';
-import { checkClocks } from './clocks.ts';
-import { hostMeanings } from './codes.ts';
-import {
-  createFinding,
-  type Finding,
-  isCritical,
-  listCriticalHosts,
-  sortFindings,
-} from './finding.ts';
-import { formatCommand, formatList, formatLogCommand } from './format.ts';
-import { listGroups } from './groups.ts';
+// The order in which both doctors look for findings: on each host, between the hosts, and then in a host's silence.
+// Each step leaves out what the ones before have explained. The functions are pure.
+import type { HostMeaning } from './codes.ts';
+import { type Finding, listCriticalHosts } from './finding.ts';
 import { foldCrashes } from './last-error.ts';
-import type { Pair } from './links.ts';
-import { checkNames } from './names.ts';
-import { checkPorts } from './ports.ts';
-import { checkFolder, type DataFolder } from './storage.ts';
-import { checkTraffic } from './traffic.ts';
-import { checkUnit, reportUnrunnable, type Unrunnable } from './unit.ts';
 import type { HostView } from './view.ts';
 
-export type ExaminedHost = HostView & {
-  /** Whether a health check has decided that it responds. */
-  readonly hasProfile: boolean;
-  readonly folders: readonly DataFolder[];
-  readonly certificates: readonly CertificateUse[];
-  readonly revocationLists: readonly RevocationList[];
-  readonly unrunnable: Unrunnable | undefined;
+export type FindingRules<View, Code extends string> = {
+  readonly meanings: Readonly<Record<Code, HostMeaning>>;
+  /** `deaf` are the hosts whose own findings explain why packets to them are lost. */
+  readonly checkTraffic: (deaf: ReadonlySet<string>) => readonly Finding<Code>[];
+  /** It is asked about each host that has no critical finding among the `causes`. */
+  readonly reportSilence: (
+    host: View,
+    causes: readonly Finding<Code>[],
+  ) => readonly Finding<Code>[];
 };
 
-const unknownFolder: DataFolder = { path: null, volume: null, denied: [] };
-
-export function diagnoseHosts(hosts: readonly ExaminedHost[], now: number): readonly Finding[] {
-  const local = [...hosts.flatMap((host) => checkHost(host, hosts, now)), ...checkClocks(hosts)];
-  const deaf = listCriticalHosts(
-    local.filter(({ code }) => hostMeanings[code].explainsLostPackets),
-  );
-  const traffic = checkTraffic(hosts, { isExcused: ({ id }) => deaf.has(id), showProbe });
-  const codes = Object.keys(hostMeanings);
-  const causes = foldCrashes(sortFindings([...local, ...traffic], codes), hosts, hostMeanings);
-  const explained = causes.filter(isCritical).flatMap(({ node, affects }) => [node, ...affects]);
-  const silent = hosts.filter(({ id, responds }) => !responds && !explained.includes(id));
-  const found = [...causes, ...silent.map(reportSilence)];
-  return sortFindings(found, codes);
-}
-
-function checkHost(
-  host: ExaminedHost,
-  hosts: readonly HostView[],
-  now: number,
-): readonly Finding[] {
-  const folders = host.folders.length > 0 ? host.folders : [unknownFolder];
-  const ofFolders = folders.flatMap((folder) => checkFolder(host, folder));
-  return [
-    ...(host.unrunnable ? [reportUnrunnable(host, host.unrunnable)] : []),
-    // Folders on one volume have the same findings about it.
-    ...listGroups(ofFolders, ({ code, command }) => `${code} ${command}`).map(([first]) => first),
-    ...host.certificates.flatMap((use) => checkCertificate(host, use, now)),
-    ...host.revocationLists.flatMap((list) => checkRevocationList(host, list, now)),
-    ...checkPorts(host),
-    ...checkNames(host, hosts),
-    // Nobody has said what the service needs, and systemd's default for open files is low.
-    ...checkUnit(host).filter((one) => one.code !== 'service-limited' || one.severity !== 'notice'),
-  ];
-}
-
-function showProbe({ from, link }: Pair): string {
-  return formatCommand(
-    from,
-    'timeout',
-    5,
-    'bash',
-    '-c',
-    `: </dev/tcp/${link.address}/${link.port}`,
-  );
-}
-
-/** This is the last resort, so that a service that does not respond always has a finding. */
-function reportSilence(host: ExaminedHost): Finding {
-  return createFinding('node-not-answering', 'critical', host, {
-    evidence: [describeSilence(host)],
-    command: formatLogCommand(host, host.traits.unit),
-  });
-}
-
-function describeSilence({ service, hasProfile, network, ports }: ExaminedHost): string {
-  if (service?.state !== 'running') return 'The service is not running';
-  if (hasProfile) return 'Its process is running, but it has failed its health check';
-  const wanted = formatList(ports.map(({ port }) => String(port)));
-  if (wanted === '' || network?.listeners.some(({ isOwn }) => isOwn))
-    return 'systemd is still starting or stopping it';
-  return `Its process is running, but it does not listen on TCP ${wanted}`;
+/** `local` are the findings that do not depend on traffic. Of several that explain a crash, the first gets its error. */
+export function diagnoseHosts<View extends HostView, Code extends string>(
+  hosts: readonly View[],
+  local: readonly Finding<Code>[],
+  { meanings, checkTraffic, reportSilence }: FindingRules<View, Code>,
+): readonly Finding<Code>[] {
+  const deaf = listCriticalHosts(local.filter(({ code }) => meanings[code].explainsLostPackets));
+  const causes = foldCrashes([...local, ...checkTraffic(deaf)], hosts, meanings);
+  const explained = listCriticalHosts(causes);
+  const open = hosts.filter(({ id }) => !explained.has(id));
+  return [...causes, ...open.flatMap((host) => reportSilence(host, causes))];
 }

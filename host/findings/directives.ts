@@ -2,7 +2,8 @@
 // get a suggestion.
 
 import { listSuspects } from '../model/directives.ts';
-import type { Directive, Exit, Service } from './facts.ts';
+import type { Directive } from '../model/unit.ts';
+import type { Exit, Service } from './facts.ts';
 import type { Blame, Traits } from './view.ts';
 
 /** Returns the last directive of that name, which is the one in effect. */

@@ -1,13 +1,10 @@
-// What is known about a service on its host: plain data without secrets. Null always means "not known", never "fine".
+// What the findings know about a service on its host: plain data without secrets. Null always means "not known", never "fine".
 // Times are Unix milliseconds. Bundles store these shapes, so a field is never renamed.
-import type { Limit } from '../model/directives.ts';
+import type { Interface, Listener } from '../model/network.ts';
+import type { Unit } from '../model/unit.ts';
 import type { Block } from '../network/blocks.ts';
-import type { Interface, Listener } from '../network/host.ts';
 import type { Route } from '../network/routes.ts';
 import type { Limiter } from '../network/shaping.ts';
-
-/** The least and the most that a clock can be ahead of the operator's, in milliseconds. */
-export type Offset = readonly [least: number, most: number];
 
 export type Certificate = {
   readonly from: number;
@@ -18,46 +15,9 @@ export type Certificate = {
   readonly pem: string;
 };
 
-export type Service = {
-  /** A service is `failing` if it has ended with an error. It may be waiting for its next start. */
-  readonly state: 'running' | 'failing' | 'stopped' | 'masked' | 'missing';
-  readonly startsAtBoot: boolean | null;
-  /** Its definition on disk is not the one in effect. */
-  readonly outdated: boolean;
-  readonly user: string | null;
-  readonly pid: number | null;
-  readonly frozen: boolean;
-  readonly upMs: number | null;
+export type Service = Unit & {
   /** Its failures since a person last started it, oldest first. */
   readonly exits: readonly Exit[];
-  /** A limit that the service does not have is null. */
-  readonly limits: Readonly<Record<Limit, number | null>>;
-  /** Files that change the shipped definition. */
-  readonly overrides: readonly string[];
-  /** Later ones override earlier ones. */
-  readonly directives?: readonly Directive[];
-  /** The limits that the running process is at. */
-  readonly reached?: readonly Limit[];
-  readonly start?: Start;
-};
-
-/** What stands between systemd and a start of the service. */
-export type Start = {
-  /** It is inactive, and has not run since its host booted. */
-  readonly hasNeverRun: boolean;
-  /** The jobs that are under way while its own start waits in the queue. Null if that is not queued. */
-  readonly queuedBehind: readonly string[] | null;
-  /** Its last start was left out because of a `Condition…=` of its unit. */
-  readonly isSkipped: boolean;
-  /** The units that wait for each other at boot, with its own among them. */
-  readonly cycle: readonly string[];
-};
-
-/** `line` is null if it may hold a secret, or continues on the next. */
-export type Directive = {
-  readonly file: string;
-  readonly name: string;
-  readonly line: string | null;
 };
 
 export type Exit = {

@@ -1,6 +1,7 @@
 // Findings about the ports of a service: taken by another process, or out of the reach of other hosts.
+
+import type { Listener } from '../model/network.ts';
 import { isLoopback } from '../network/addresses.ts';
-import type { Listener } from '../network/host.ts';
 import { createFinding, type Finding } from './finding.ts';
 import { formatCommand, formatList } from './format.ts';
 import type { HostView } from './view.ts';

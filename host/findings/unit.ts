@@ -1,6 +1,7 @@
 // Findings about a unit, its process and its program.
 
 import { quoteText } from '../model/mask.ts';
+import type { Unit } from '../model/unit.ts';
 import type { HostCode } from './codes.ts';
 import { blameExit } from './directives.ts';
 import type { Exit, Service } from './facts.ts';
@@ -50,7 +51,7 @@ function listPresentObstacles({ state, start, startsAtBoot }: Service): readonly
 }
 
 /** Returns why a service that is enabled may not start at the next boot. */
-export function listBootObstacles({ start }: Service): readonly string[] {
+export function listBootObstacles({ start }: Unit): readonly string[] {
   if (start === undefined || start.cycle.length === 0) return [];
   const units = quoteText(formatList(start.cycle));
   return [`At boot, ${units} wait for each other, so systemd drops the start of one of them`];

@@ -1,8 +1,9 @@
 // One host as the findings see it, and what follows from that for several kinds of them.
 
 import type { Limit } from '../model/directives.ts';
-import type { Interface } from '../network/host.ts';
-import type { Exit, Network, Offset, Service } from './facts.ts';
+import type { Offset } from '../model/host.ts';
+import type { Interface } from '../model/network.ts';
+import type { Exit, Network, Service } from './facts.ts';
 import type { Finding, Severity } from './finding.ts';
 
 /** The thing that a failure is due to, and the edit that should end it. */

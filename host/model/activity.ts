@@ -1,13 +1,12 @@
 // What a host is doing at the moment, as shell/activity.sh prints it. Times are Unix seconds, and sizes are bytes.
 // The texts may hold secrets, so nothing here is printed without a mask.
 import { groupBy } from './change.ts';
+import type { Gap } from './gaps.ts';
+import { readJournalLine } from './journal.ts';
 import { quoteText } from './mask.ts';
-import { type ListRows, type Row, readRows } from './sections.ts';
+import { linesOf, type Row, readRows, type Sections } from './sections.ts';
 import { readServiceActivity, type ServiceActivity } from './service-activity.ts';
-import type { Survey } from './snapshot.ts';
-import { readStorage, type Storage } from './storage.ts';
-
-export type { Folder, VolumeUse } from './storage.ts';
+import type { Storage } from './storage.ts';
 
 export type Process = {
   readonly pid: number;
@@ -55,7 +54,7 @@ export type JournalEntry = {
 
 export type Script = { readonly modifiedAt: number; readonly lines: readonly string[] };
 
-export type Activity = Storage & {
+export type Activity = {
   readonly at: number;
   /** The unit in which our own commands have run. What it uses says nothing about the host. */
   readonly observer: string;
@@ -79,37 +78,37 @@ export type Activity = Storage & {
   /** The lines of the service's recent log that sound like trouble, oldest first. */
   readonly complaints: readonly { readonly at: number; readonly text: string }[];
   readonly service: ServiceActivity;
-  /** The exit code of the health check, and the end of its output if it has failed. Absent if there is no check. */
-  readonly health?: { readonly code: number; readonly lines: readonly string[] };
   /** What could not be measured. */
-  readonly gaps: readonly { readonly what: string; readonly why: string }[];
+  readonly gaps: readonly Gap[];
 };
 
-/** The one model of a host: its records, its present state, and what it is doing. */
-export type Inspection = Survey & { readonly activity: Activity };
-
-/** What could not be measured, by the name under which the host reports that. */
-const gapsByName: Readonly<Record<string, Activity['gaps'][number]>> = {
-  cpu: {
-    what: 'the use of the CPUs',
-    why: 'the host has only the first version of control groups',
-  },
+/** What is not measured if one of these sections is missing. */
+const gapsBySection: Readonly<Record<string, Gap>> = {
   counters: { what: 'the load', why: 'no answer in time' },
   volumes: { what: 'the file systems', why: 'df has not answered' },
   sockets: { what: 'the connections', why: 'ss has failed' },
 };
 
-/** Returns undefined if the text was cut off. */
-export function parseActivity(text: string): Activity | undefined {
-  const listRows = readRows(text.split('\n'));
+const unmeasuredCpus: Gap = {
+  what: 'the use of the CPUs',
+  why: 'the host has only the first version of control groups',
+};
+
+/** `lines` are the survey's part `activity`. If they have no end, `at` is NaN. */
+export function readActivity(
+  lines: readonly string[],
+  sections: Sections,
+  storage: Storage,
+): Activity {
+  const listRows = readRows([
+    ...lines,
+    ...linesOf(sections, 'sockets'),
+    ...linesOf(sections, 'counters'),
+  ]);
   const at = Number(listRows('end')[0]?.[0]);
-  if (Number.isNaN(at)) return undefined;
-  const storage = readStorage(listRows);
-  const [health] = listRows('health');
-  const checked = listRows('checked').map((row) => row.join(' '));
+  const lacksCpus = listRows('unmeasured').some(([name]) => name === 'cpu');
   return {
     at,
-    ...storage,
     observer: readObserver(listRows('observer')),
     rates: readRates(listRows('growth')),
     gauges: Object.fromEntries(listRows('gauge').map(([name, ...rest]) => [name, rest.join(' ')])),
@@ -126,8 +125,7 @@ export function parseActivity(text: string): Activity | undefined {
     journal: listRows('journal').flatMap(readJournalEntry),
     complaints: readComplaints(listRows('complaint')),
     service: readServiceActivity(listRows, at),
-    ...(health && { health: { code: Number(health[0]), lines: checked } }),
-    gaps: listGaps(listRows, storage),
+    gaps: [...(lacksCpus ? [unmeasuredCpus] : []), ...listUnmeasured(sections, storage)],
   };
 }
 
@@ -137,14 +135,16 @@ function readObserver(rows: readonly Row[]): string {
   return names.find((name) => /\.(?:service|scope)$/.test(name)) ?? '';
 }
 
-function listGaps(listRows: ListRows, { partlyVisited }: Storage): Activity['gaps'] {
+function listUnmeasured(sections: Sections, storage: Storage): readonly Gap[] {
   return [
-    ...listRows('unmeasured').flatMap(([name = '']) => gapsByName[name] ?? []),
-    ...listRows('silent').map(([top = '']) => ({
+    ...Object.entries(gapsBySection).flatMap(([name, gap]) =>
+      sections.get(name)?.code === 0 ? [] : [gap],
+    ),
+    ...storage.silentShares.map((top) => ({
       what: `the share at ${quoteText(top)}`,
       why: 'df has not answered for it',
     })),
-    ...partlyVisited.map((top) => ({
+    ...storage.partlyVisited.map((top) => ({
       what: `all files below ${quoteText(top)}`,
       why: 'they are too many for 2 s, so its folders hold more than is shown',
     })),
@@ -231,10 +231,8 @@ function readJournalEntry([json = '']: Row): readonly JournalEntry[] {
 }
 
 function readComplaints(journal: readonly Row[]): Activity['complaints'] {
-  const lines = journal.flatMap((row) => {
-    // Such as `1767225600.123456 db[812]: disk is slow`.
-    const [, at, source, text = ''] = /^([\d.]+) ([^\s:[]+)\S*: +(.*)/s.exec(row.join(' ')) ?? [];
-    return at === undefined || source === 'systemd' ? [] : [{ at: Number(at), text }];
-  });
-  return lines.toSorted((left, right) => left.at - right.at);
+  return journal
+    .flatMap((row) => readJournalLine(row.join(' ')))
+    .filter(({ source }) => source !== 'systemd')
+    .toSorted((left, right) => left.at - right.at);
 }

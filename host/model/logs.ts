@@ -1,9 +1,10 @@
 // What a host's logs say: the service's last errors, who changed something, and what was taken back.
 import { type Change, mentions } from './change.ts';
+import type { Host } from './host.ts';
+import { type LogLine, readJournalLine } from './journal.ts';
 import { maskLikelySecrets } from './mask.ts';
 import { isEcho, readAnswer, readLevel } from './messages.ts';
-import { type LogLine, readJournalLine } from './service-activity.ts';
-import { listFacts, readProperty, type Snapshot } from './snapshot.ts';
+import { listFacts, readProperty, type Snapshot, toBytes } from './snapshot.ts';
 
 export type PastRevert = {
   readonly at: number;
@@ -100,15 +101,20 @@ function listFiledLines(log: readonly LogLine[], journal: readonly LogLine[]): r
   return log
     .filter(({ file, at }) => file !== undefined && at >= Math.floor(start?.at ?? Infinity))
     .filter(({ text }) => readAnswer(text) === undefined)
-    .map((line) => ({ ...line, text: Buffer.from(line.text).toString('latin1') }));
+    .map((line) => ({ ...line, text: toBytes(line.text) }));
 }
 
 /**
- * Returns the errors of the present run, and of the one that failed just before, oldest first. `log` adds the log
- * files, which count if the service has failed.
+ * Returns the errors of the present run, and of the one that failed just before, oldest first, with one character
+ * for each byte. `withFiles` adds the log files, which count if the service has failed.
  */
-export function listErrors(now: Snapshot, log: readonly LogLine[] = []): readonly LogLine[] {
-  const lines = parseLog(now, 'log');
+export function listErrors(
+  { now, log }: Host,
+  withFiles: readonly LogLine[] = [],
+): readonly LogLine[] {
+  const lines = log
+    .map((line) => ({ ...line, text: toBytes(line.text.trimEnd()) }))
+    .filter(({ text }) => text !== '');
   const isRunning = readProperty(now, 'SubState') === 'running';
   const hasFailed =
     /^(?:failed|auto-restart)/.test(readProperty(now, 'SubState')) ||
@@ -129,7 +135,7 @@ export function listErrors(now: Snapshot, log: readonly LogLine[] = []): readonl
     .filter(({ at, text }) => at >= since && !lowLevel.test(text))
     .filter((one) => trouble.test(one.text) || (countsLastWords && !isFromSystemd(one)))
     .flatMap((one) => [one, findContinuation(one, lines) ?? one]);
-  const filed = hasFailed ? listFiledLines(log, lines) : [];
+  const filed = hasFailed ? listFiledLines(withFiles, lines) : [];
   return [...new Set(errors), ...filed]
     .toSorted((left, right) => left.at - right.at)
     .slice(-mostErrors);

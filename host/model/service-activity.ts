@@ -1,17 +1,8 @@
 // How the service is faring, as shell/service.sh prints it. Times are Unix seconds. The texts may hold secrets.
 import { groupBy } from './change.ts';
+import { type LogLine, readJournalLine } from './journal.ts';
 import { readLogTimes, readOffset } from './log-times.ts';
 import type { ListRows, Row } from './sections.ts';
-
-export type LogLine = {
-  readonly at: number;
-  /** The name under which the journal has it, such as `systemd`. It is empty for a line of a file. */
-  readonly source: string;
-  readonly text: string;
-  /** The log file. A line without one is from the journal. */
-  readonly file?: string;
-  readonly pid?: number;
-};
 
 export type ListeningSocket = {
   /** A path, or an address with its port. */
@@ -57,8 +48,6 @@ export type FileStatus = {
 };
 
 export type ServiceActivity = {
-  /** Properties of its unit, such as `Type`. */
-  readonly properties: Readonly<Record<string, string>>;
   /** The ends of its journal and its log files, oldest first. Of a message that repeats, early lines are left out. */
   readonly log: readonly LogLine[];
   /** The files that it has open for writing. */
@@ -78,7 +67,6 @@ export function readServiceActivity(listRows: ListRows, now: number): ServiceAct
   const paths = readPaths(listRows);
   const failures = groupBy(listRows('failure').flatMap(readUnitLine), ({ unit }) => unit);
   return {
-    properties: readAssignments(listRows('property').flat()),
     log: readLog(listRows, paths, now),
     writes: listRows('writes').map(([path = '']) => path),
     paths,
@@ -112,15 +100,6 @@ function readPaths(listRows: ListRows): ServiceActivity['paths'] {
     },
   ]);
   return Object.fromEntries([...missing, ...found]);
-}
-
-// 1700000000.123456 db[71]: cannot open the log
-const journalLine = /^(\d+\.\d+) ([^\s:[]+)(?:\[(\d+)\])?\S*: +(.*)/s;
-
-/** Reads a line of `journalctl -o short-unix --no-hostname`. */
-export function readJournalLine(line: string): readonly LogLine[] {
-  const [, at, source = '', pid, text = ''] = journalLine.exec(line) ?? [];
-  return at === undefined ? [] : [{ at: Number(at), source, text, pid: Number(pid ?? 0) }];
 }
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: this is how a terminal's colors begin

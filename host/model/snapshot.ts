@@ -1,6 +1,5 @@
 // The states of a host, as shell/survey.sh prints them. Strings have one character for each byte, so any encoding survives.
 import { createHash } from 'node:crypto';
-import { ChangesError } from './error.ts';
 
 export type FileEntry = {
   /** The type is `f`, `d` or `l`, as in find. */
@@ -25,13 +24,6 @@ export type Snapshot = {
   readonly files: ReadonlyMap<string, FileEntry>;
 };
 
-export type Survey = {
-  readonly host: string;
-  readonly now: Snapshot;
-  /** The newest record comes first. */
-  readonly records: readonly Snapshot[];
-};
-
 export const daySeconds = 86_400;
 
 /** Returns the facts of one kind, such as `route`, as shell/facts.sh prints them. */
@@ -49,7 +41,9 @@ export function readProperty({ facts }: Pick<Snapshot, 'facts'>, name: string): 
   );
 }
 
-export const isHealthy = (now: Snapshot): boolean => readProperty(now, 'Healthy') === 'yes';
+/** Converts a text to the form that snapshots have, and back. */
+export const toBytes = (text: string): string => Buffer.from(text).toString('latin1');
+export const fromBytes = (bytes: string): string => Buffer.from(bytes, 'latin1').toString();
 
 export function sumText(text: string): string {
   return createHash('sha256').update(text, 'latin1').digest('hex');
@@ -86,24 +80,37 @@ function parseSnapshot(name: string, lines: readonly string[]): Snapshot {
   return { name, at: Number(readProperty({ facts }, 'Now')), facts, files };
 }
 
-/** Reads the answer of `print_survey`. The facts of the part `shared` belong to every state. */
-export function parseSurvey(host: string, text: string): Survey {
-  const parts = new Map<string, readonly string[]>();
-  for (const part of `\n${text}`.split('\npart\t').slice(1)) {
-    const [name = '', ...lines] = part.split('\n');
-    parts.set(name, (parts.get(name) ?? []).concat(lines));
+/** The lines of each part of a survey, by its name. */
+export type Parts = ReadonlyMap<string, readonly string[]>;
+
+/** Each part begins with a line `part NAME`, and may be continued further down. */
+export function readParts(lines: readonly string[]): Parts {
+  const parts = new Map<string, string[]>();
+  let current: string[] = [];
+  for (const line of lines) {
+    if (line.startsWith('part\t')) {
+      const name = line.slice('part\t'.length);
+      current = parts.get(name) ?? [];
+      parts.set(name, current);
+    } else current.push(line);
   }
-  const read = (name: string) =>
-    parseSnapshot(name, (parts.get(name) ?? []).concat(parts.get('shared') ?? []));
-  const isUsable = (one: Snapshot) => listFacts(one, 'format')[0] === '1' && one.at > 0;
-  const now = read('now');
-  if (!parts.has('end') || !isUsable(now))
-    throw new ChangesError('could-not', `${host}: its answer is incomplete`);
-  const records = [...parts.keys()]
-    .filter((name) => /^\d/.test(name))
-    .reverse()
-    .map(read);
-  // A damaged record may be that of planned work, so those before it are not used either.
-  const damaged = records.findIndex((one) => !isUsable(one));
-  return { host, now, records: damaged < 0 ? records : records.slice(0, damaged) };
+  return parts;
+}
+
+/** Reads the present state (`now`) or a record, with the facts that all states share. Undefined if it is damaged. */
+export function readSnapshot(parts: Parts, name: string): Snapshot | undefined {
+  const snapshot = parseSnapshot(name, (parts.get(name) ?? []).concat(parts.get('shared') ?? []));
+  return listFacts(snapshot, 'format')[0] === '1' && snapshot.at > 0 ? snapshot : undefined;
+}
+
+/** Returns the newest record first. */
+export function readRecords(parts: Parts): readonly Snapshot[] {
+  const records: Snapshot[] = [];
+  for (const name of [...parts.keys()].filter((one) => /^\d/.test(one)).reverse()) {
+    const record = readSnapshot(parts, name);
+    // A damaged record may be that of planned work, so those before it are not used either.
+    if (record === undefined) break;
+    records.push(record);
+  }
+  return records;
 }

@@ -1,5 +1,5 @@
 // The volumes of a host, and what fills those that are short of room, as shell/storage.sh prints them. Sizes are bytes.
-import type { ListRows, Row } from './sections.ts';
+import { linesOf, type Row, readRows, type Sections } from './sections.ts';
 
 export type VolumeUse = {
   readonly mountPoint: string;
@@ -28,9 +28,8 @@ export type HeldFile = {
   readonly program: string;
 };
 
-export type Storage = {
-  /** Those that can be written to. */
-  readonly volumes: readonly VolumeUse[];
+/** What fills the volumes that are short of room. */
+export type Fillers = {
   readonly folders: readonly Folder[];
   readonly largeFiles: readonly { readonly path: string; readonly bytes: number }[];
   /** They are looked for only if a volume is short of room. */
@@ -39,9 +38,45 @@ export type Storage = {
   readonly partlyVisited: readonly string[];
 };
 
-export function readStorage(listRows: ListRows): Storage {
+export type Mount = { readonly target: string; readonly isReadOnly: boolean };
+
+export type Storage = Fillers & {
+  readonly mounts: readonly Mount[];
+  /** The mounts that are configured. */
+  readonly fstab: readonly Mount[];
+  /** Those that can be written to. A read-only one, such as an image, is always full. */
+  readonly volumes: readonly VolumeUse[];
+  /** The mount points of the network shares for which df has not answered. */
+  readonly silentShares: readonly string[];
+};
+
+export function readStorage(sections: Sections): Storage {
+  const mounts = linesOf(sections, 'mounts').map(readMount);
+  const isWritable = ({ mountPoint }: VolumeUse) =>
+    !mounts.findLast(({ target }) => target === mountPoint)?.isReadOnly;
+  const fillers = [...sections.keys()].filter((name) => name.startsWith('fillers:'));
   return {
-    volumes: listRows('volume').map(readVolumeUse),
+    mounts,
+    fstab: linesOf(sections, 'fstab').map(readMount),
+    volumes: linesOf(sections, 'volumes').map(readVolumeUse).filter(holdsFiles).filter(isWritable),
+    silentShares: linesOf(sections, 'silent-shares'),
+    ...readFillers(fillers.flatMap((name) => linesOf(sections, name))),
+  };
+}
+
+function readMount(line: string): Mount {
+  const [target = '', , options = ''] = line.split(' ');
+  return { target: target.replaceAll('\\x20', ' '), isReadOnly: options.split(',').includes('ro') };
+}
+
+/** Leaves out the heading of df, and the file systems of the kernel. */
+function holdsFiles({ mountPoint }: VolumeUse): boolean {
+  return mountPoint.startsWith('/') && !/^\/(?:proc|sys|dev)(?:\/|$)/.test(mountPoint);
+}
+
+export function readFillers(lines: readonly string[]): Fillers {
+  const listRows = readRows(lines);
+  return {
     folders: listRows('folder').map(readFolder),
     largeFiles: listRows('large').map(([bytes, path = '']) => ({ path, bytes: Number(bytes) })),
     heldFiles: listRows('held').map(([bytes, pid, program = '', link = '']) => ({
@@ -55,7 +90,7 @@ export function readStorage(listRows: ListRows): Storage {
 }
 
 /** A file system without a fixed number of inodes has a dash in their place. */
-function readVolumeUse([line = '']: Row): VolumeUse {
+function readVolumeUse(line: string): VolumeUse {
   const words = line.trim().split(/ +/);
   const [, used = 0, free = 0, inodes = 0, usedInodes = 0] = words.map((word) => Number(word) || 0);
   return { mountPoint: words.slice(5).join(' '), used, free, inodes, usedInodes };

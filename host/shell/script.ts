@@ -29,14 +29,16 @@ export type ServiceTerms = {
 /** Lines of shell, by the name of the section that each prints. Names have no spaces. */
 export type Commands = Readonly<Record<string, string>>;
 
-/** shell/examine.sh says what each depth collects. */
-export type Depth = 'glance' | 'survey' | 'whole';
+/** How far an examination goes, with the word that shell/examine.sh has for it. That file says what each collects. */
+export const shellDepths = { basics: 'glance', survey: 'survey', whole: 'whole' } as const;
+
+export type Depth = keyof typeof shellDepths;
 
 /** What a kind of service adds to the examination of its hosts. */
 export type Addition = {
   /** It defines the function that `command` calls. */
   readonly script: string;
-  /** It prints further sections of the glance. */
+  /** It prints further sections with the basics. */
   readonly command: string;
   /** The variables that hold no secret, so that their lines may leave the host. */
   readonly variables: readonly string[];
@@ -81,7 +83,12 @@ cd / && printf %s ${quoteWords(script)} | timeout -k 1 ${limitSeconds} sh -s run
 export function writeExamination(service: ServiceTerms, depth: Depth, addition?: Addition): string {
   const { script = '', command = 'true', variables = [], option = '' } = addition ?? {};
   const call = quoteWords('examine_host', command, variables.join('|'), option);
-  const parts = [`DEPTH=${depth} ${thresholds}`, writeService(service), examinationScript, script];
+  const parts = [
+    `DEPTH=${shellDepths[depth]} ${thresholds}`,
+    writeService(service),
+    examinationScript,
+    script,
+  ];
   return writeLimited([...parts, call].join('\n'), examinationSeconds);
 }
 

@@ -11,9 +11,7 @@ export function pruneFacts(text: string): string {
   const saved = parseSavedFacts(text);
   if (saved.surroundings === undefined) return text;
   // A host without a record is compared with its peers, and by the times of all its files.
-  const hasRecords = saved.surroundings.hosts.inspections.every(
-    ({ records }) => records.length > 0,
-  );
+  const hasRecords = saved.surroundings.hosts.examined.every(({ records }) => records.length > 0);
   const transcripts = saved.surroundings.transcripts.map((one) => pruneTranscript(one, hasRecords));
   const looks = saved.looks.map(({ facts, endedMs }) => ({
     facts: { ...facts, nodes: facts.nodes.map(pruneNode) },

@@ -2,12 +2,13 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { execa } from 'execa';
 import { describe, expect, test } from 'vitest';
-import { listStorageLines } from '../../host/collect/read-storage.ts';
-import { linesOf, readSections, sectionScript } from '../../host/index.ts';
-import { parseActivity } from '../../host/model/activity.ts';
+import { linesOf, readSections, type Sections, sectionScript } from '../../host/index.ts';
+import { readActivity } from '../../host/model/activity.ts';
+import { readStorage } from '../../host/model/storage.ts';
 import { examinationScript, recorderScript } from '../../host/shell/scripts.precomputed.ts';
 import { needs } from '../support/needs.ts';
 import { scratchFolder } from '../support/scratch.ts';
+import { toSections } from './transcripts.ts';
 
 /** `programs` are scripts by the names under which they are found. */
 async function run(script: string, programs: Record<string, string> = {}) {
@@ -22,7 +23,11 @@ async function run(script: string, programs: Record<string, string> = {}) {
   return readSections(stdout);
 }
 
-const readActivity = (lines: readonly string[]) => parseActivity([...lines, 'end\t1'].join('\n'));
+/** The sections that a test has not run count as empty. */
+function readMeasured(some: Sections) {
+  const sections = new Map([...toSections({ counters: [], volumes: [], sockets: [] }), ...some]);
+  return readActivity([], sections, readStorage(sections));
+}
 
 describe('on a host', needs('Linux', process.platform === 'linux'), () => {
   test('of a line that may hold a secret, only the name leaves the host', async () => {
@@ -59,19 +64,17 @@ describe('on a host', needs('Linux', process.platform === 'linux'), () => {
     const sections = await run(`${mounts}; read_clock; load_volumes; report_fillers`, {
       df: rows.join('\n'),
     });
-    const activity = readActivity(listStorageLines(sections));
-    expect(activity?.folders.map(({ path }) => path).sort()).toEqual([
+    const storage = readStorage(sections);
+    expect(storage.folders.map(({ path }) => path).sort()).toEqual([
       `${top}/bytes`,
       `${top}/inodes`,
     ]);
-    expect(activity?.volumes.map(({ mountPoint }) => mountPoint)).not.toContain(`${top}/image`);
+    expect(storage.volumes.map(({ mountPoint }) => mountPoint)).not.toContain(`${top}/image`);
   });
 
   test('a volume whose files are too many to visit says so', async () => {
     const sections = await run('SHORT=/srv; read_clock; report_fillers', { find: 'exit 124' });
-    expect(readActivity(listStorageLines(sections))?.gaps).toMatchObject([
-      { what: 'all files below /srv' },
-    ]);
+    expect(readMeasured(sections).gaps).toMatchObject([{ what: 'all files below /srv' }]);
   });
 
   test('a unit is measured at any depth, and its memory is that of its control group', async () => {
@@ -82,8 +85,8 @@ describe('on a host', needs('Linux', process.platform === 'linux'), () => {
     await writeFile(`${group}/memory.stat`, 'anon 300\nfile 9000\nshmem 20\n');
     const sleep = `/bin/sleep 0.1; echo 'usage_usec 501000' >'${group}/cpu.stat'`;
     const sections = await run(`CGROUPS='${top}'; report_counters`, { sleep });
-    const activity = readActivity(linesOf(sections, 'counters'));
-    expect(Object.keys(activity?.rates ?? {}).filter((name) => name.startsWith('cpu:'))).toEqual([
+    const activity = readMeasured(sections);
+    expect(Object.keys(activity.rates).filter((name) => name.startsWith('cpu:'))).toEqual([
       'cpu:cri-1.scope',
     ]);
     expect(activity).toMatchObject({ memory: { 'cri-1.scope': 320 }, gaps: [] });
@@ -93,8 +96,6 @@ describe('on a host', needs('Linux', process.platform === 'linux'), () => {
     const sections = await run(`CGROUPS='${await scratchFolder()}'; report_counters`, {
       sleep: '/bin/sleep 0.1',
     });
-    expect(readActivity(linesOf(sections, 'counters'))?.gaps).toMatchObject([
-      { what: 'the use of the CPUs' },
-    ]);
+    expect(readMeasured(sections).gaps).toMatchObject([{ what: 'the use of the CPUs' }]);
   });
 });

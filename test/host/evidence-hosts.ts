@@ -1,8 +1,8 @@
-// Made-up inspections of hosts that run the service `db`, for the tests of the evidence.
+// Made-up hosts that run the service `db`, for the tests of the evidence.
 import { gatherEvidence } from '../../host/evidence/evidence.ts';
 import { formatEvidence } from '../../host/evidence/screen.ts';
-import { parseActivity } from '../../host/model/activity.ts';
-import { parseSurvey, sumText } from '../../host/model/snapshot.ts';
+import { sumText } from '../../host/model/snapshot.ts';
+import { readRows } from './transcripts.ts';
 
 export const now = 1_800_000_000;
 export const config = '/etc/db/db.toml';
@@ -20,7 +20,7 @@ export type Host = {
   readonly isUnrecorded?: true;
   /** These come before the usual facts, and so replace properties such as `run\tStarted=…`. */
   readonly facts?: readonly string[];
-  /** Lines as activity.sh prints them. */
+  /** Lines as activity.sh prints them, and the rows that `sortRows` knows. */
   readonly activity?: readonly string[];
 };
 
@@ -50,7 +50,7 @@ export function inspect(
   name: string,
   { before = {}, changed = {}, error, facts = [], activity = [], isUnrecorded }: Host,
 ) {
-  const running = ['ActiveState=active', 'SubState=running', 'Healthy=yes'];
+  const running = ['ActiveState=active', 'SubState=running'];
   const state = error === undefined ? running : ['ActiveState=failed', 'SubState=failed'];
   const unchanged = Object.fromEntries(
     Object.entries(before).filter(([path]) => !(path in changed)),
@@ -69,23 +69,21 @@ export function inspect(
     ...printFiles(unchanged, recordedAt - 60),
     ...printFiles(changed, now - 60),
     ...(error === undefined ? [] : [`log\t${now - 5}.0 db[7]: ${error}`]),
-    'part\tend',
-  ];
-  const text = [
+    'part\tactivity',
     ...activity,
+    `active\t${error === undefined ? 0 : 3}`,
     'observer\t0::/system.slice/ssh.service',
     'growth\ttime\t1',
     `end\t${now}`,
-  ].join('\n');
-  const parsed = parseActivity(text);
-  if (parsed === undefined) throw new Error('The made-up activity is incomplete');
-  return { ...parseSurvey(name, lines.join('\n')), activity: parsed };
+    'part\tend',
+  ];
+  return readRows(name, lines, 'whole');
 }
 
 /** Hosts are called `db-a`, `db-b` and so on. */
 export function gather(hosts: Record<string, Host>) {
-  const inspections = Object.entries(hosts).map(([name, host]) => inspect(name, host));
-  return gatherEvidence({ unit: 'db', hosts: Object.keys(hosts) }, inspections);
+  const examined = Object.entries(hosts).map(([name, host]) => inspect(name, host));
+  return gatherEvidence({ unit: 'db', hosts: Object.keys(hosts) }, examined);
 }
 
 export function show(hosts: Record<string, Host>, lines = 15): string {

@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest';
 import { findHostPremise, type Premise, weighFindings } from '../../host/evidence/doubts.ts';
 import { describeBestLead } from '../../host/evidence/screen.ts';
 import { createFinding } from '../../host/findings/finding.ts';
-import { parseActivity } from '../../host/model/activity.ts';
 import { config, gather, type Host, job, logged, now, process, show } from './evidence-hosts.ts';
 
 const misconfigured: Host = {
@@ -59,10 +58,6 @@ describe('the screen', () => {
     const screen = show({ 'db-a': { error: 'it broke', activity } }, Infinity);
     expect(screen).toContain('/etc/cron.d/dump');
     expect(screen).not.toContain('TopSecret');
-  });
-
-  test('an answer that was cut off is not used', () => {
-    expect(parseActivity('observer\tssh.service\nprocess\t1 0')).toBeUndefined();
   });
 });
 

@@ -1,4 +1,4 @@
-// The findings about a service of which nothing is known but its surveys, on made-up hosts.
+// The findings about a service of which nothing is known but its hosts, on made-up hosts.
 import { rootCertificates } from 'node:tls';
 import { expect, test } from 'vitest';
 import { examineUnit } from '../../host/collect/examine.ts';
@@ -7,20 +7,20 @@ import { listCommands, planHost } from '../../host/collect/plan.ts';
 import { readCertificate } from '../../host/collect/read-storage.ts';
 import { checkCertificate } from '../../host/findings/certificates.ts';
 import { createFinding, formatFinding, readDetails } from '../../host/index.ts';
-import { parseSurvey } from '../../host/model/snapshot.ts';
 import { createFleet, type FakeHost, listSettings, stock } from './fleet.ts';
 
 async function examine(...hosts: readonly FakeHost[]) {
-  const { fleet, transcripts, inspections } = createFleet(hosts);
-  const { findings, gaps } = await examineUnit(fleet, transcripts, inspections);
+  const { fleet, examined } = createFleet(hosts);
+  const { findings, gaps } = await examineUnit(fleet, examined);
   return { findings, gaps, heads: findings.map(({ code, node }) => `${code} ${node}`) };
 }
 
 function planFirst(...hosts: readonly FakeHost[]) {
-  const { inspections: surveys } = createFleet(hosts);
-  const [first = parseSurvey('', '')] = surveys;
-  const plan = planHost('db', first, surveys, false);
-  return { ...plan, commands: Object.values(listCommands(plan, new Map())) };
+  const { examined } = createFleet(hosts);
+  const [first] = examined;
+  if (first === undefined) throw new Error('No made-up host could be read');
+  const plan = planHost('db', first, examined);
+  return { ...plan, commands: Object.values(listCommands(plan, first)) };
 }
 
 const failed: FakeHost = {
@@ -132,7 +132,7 @@ test('no question connects to the service, and a peer is not sought at an addres
 
 test('a wrapper stands for its instances and an alias for its unit, but a service stands for itself', () => {
   const list = (...units: readonly string[][]) =>
-    listInstances('db', createFleet(units.map((unit) => ({ unit }))).transcripts);
+    listInstances('db', createFleet(units.map((unit) => ({ unit }))).examined);
   const wrapper = ['Id=db.service', 'Type=oneshot'];
   expect(
     list(

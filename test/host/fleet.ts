@@ -1,7 +1,8 @@
 // Made-up hosts of the service `db`: what they print in their examination, and their answers to further questions.
-import { readInspections, type Transcript } from '../../host/collect/transcript.ts';
+import { readHosts, type Transcript } from '../../host/collect/transcript.ts';
 import type { Fleet } from '../../host/index.ts';
 import { sumText } from '../../host/model/snapshot.ts';
+import { transcribe } from './transcripts.ts';
 
 /** How a host differs from a healthy one. The hosts are db-a at 10.0.0.1, db-b at 10.0.0.2, and so on. */
 export type FakeHost = {
@@ -53,7 +54,7 @@ function printCall(call: string): string {
   return `connections\t1\t${state}\tout\t${port}\t${address}\tdb.service\tdb\t0\t0\t0\t0\t0\t${retries}`;
 }
 
-function transcribe(host: FakeHost, index: number): Transcript {
+function printExamination(host: FakeHost, index: number): Transcript {
   const { isActive = true, isHealthy = isActive, sockets = stock, unit = [], calls = [] } = host;
   const usual = ['LoadState=loaded', 'ActiveState=active', 'UnitFileState=enabled', 'User=db'];
   const empty = ['log', 'exits', 'nftables', 'iptables', 'mounts', 'volumes', 'counters'];
@@ -71,16 +72,11 @@ function transcribe(host: FakeHost, index: number): Transcript {
     survey: printSurvey(host, index),
     ...host.sections,
   };
-  return {
-    host: `db-${'abcde'[index]}`,
-    sections: new Map(Object.entries(outputs).map(([name, lines]) => [name, { lines, code: 0 }])),
-    between: [Date.now(), Date.now()],
-    ending: { kind: 'ended', said: '' },
-  };
+  return transcribe(`db-${'abcde'[index]}`, outputs);
 }
 
 export function createFleet(hosts: readonly FakeHost[]) {
-  const transcripts = hosts.map(transcribe);
+  const transcripts = hosts.map(printExamination);
   const names = transcripts.map(({ host }) => host);
   const fleet: Fleet = {
     unit: 'db',
@@ -95,5 +91,5 @@ export function createFleet(hosts: readonly FakeHost[]) {
       return { code: 0, out: lines.join('\n'), err: '' };
     },
   };
-  return { fleet, transcripts, inspections: readInspections(transcripts).inspections };
+  return { fleet, examined: readHosts(transcripts).examined };
 }

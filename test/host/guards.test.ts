@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest';
 import { reasons } from '../../host/compare/guards.ts';
 import { chooseNext, rankChanges } from '../../host/compare/rank.ts';
 import { listKeys } from '../../host/compare/trace.ts';
-import { parseSurvey } from '../../host/model/snapshot.ts';
 import {
   config,
   dropIn,
@@ -12,7 +11,7 @@ import {
   type File,
   failed,
   logLine,
-  printSurvey,
+  readStates,
   type State,
 } from './hosts.ts';
 
@@ -110,7 +109,7 @@ describe("the service's settings", () => {
   test('the caller can name further settings that decide data', () => {
     const states = ['shards = 1\n', 'shards = 2\n'].map((text) => ({ files: { [config]: text } }));
     const subject = { unit: 'db', hosts: [], dataSettings: /shards/ };
-    const [entry] = rankChanges(subject, [parseSurvey('db-a', printSurvey(states))]);
+    const [entry] = rankChanges(subject, [readStates('db-a', states)]);
     expect(entry?.findings[0].remedy).toEqual({ reason: reasons.data });
   });
 
@@ -213,7 +212,7 @@ describe('history', () => {
   });
 
   test("the caller's veto leaves a change to its owner", () => {
-    const survey = parseSurvey('db-a', printSurvey([good, bad]));
+    const survey = readStates('db-a', [good, bad]);
     const entries = rankChanges({ unit: 'db', hosts: [] }, [survey], () => 'in maintenance');
     expect(chooseNext(entries).askAbout?.findings[0].remedy).toEqual({ reason: 'in maintenance' });
   });

@@ -3,7 +3,8 @@ import { gzipSync } from 'node:zlib';
 import type { Inquiry } from '../../host/commands/list.ts';
 import { chooseNext, type Entry, rankChanges } from '../../host/compare/rank.ts';
 import { showChange } from '../../host/compare/show.ts';
-import { parseSurvey, sumText } from '../../host/model/snapshot.ts';
+import { sumText } from '../../host/model/snapshot.ts';
+import { readRows, sortRows } from './transcripts.ts';
 
 /** A file is its text, or has further details. Without a text, the host has kept that to itself. */
 export type File =
@@ -27,13 +28,13 @@ export type State = {
 
 export const config = '/etc/db/db.toml';
 export const dropIn = '/etc/systemd/system/db.service.d/site.conf';
-export const failed = ['run\tHealthy=no', 'run\tSubState=failed'];
+export const failed = ['active\t3', 'run\tSubState=failed'];
 
 const usual = [
   'format\t1',
   'hostname\tdb-a',
   'run\tSubState=running',
-  'run\tHealthy=yes',
+  'active\t0',
   `config\t${config}`,
   'peer\t10.0.0.2',
   'port\ttcp *:5000 db',
@@ -59,24 +60,29 @@ function printState(
 ): string[] {
   const time = 1_000 + at;
   const record = `${time}-${isPlanned ? 'planned' : 'start'}`;
+  const isPresent = at === all.length - 1;
   return [
-    `part\t${at === all.length - 1 ? 'now' : record}`,
-    ...facts,
-    ...usual,
+    `part\t${isPresent ? 'now' : record}`,
+    // Only the present has a log and a result of the health check.
+    ...[...facts, ...usual].filter((row) => isPresent || !/^(?:log|active)\t/.test(row)),
     ...['Now', 'Started', 'InvocationID'].map((name) => `run\t${name}=${time}`),
     ...Object.entries(files).flatMap(([path, file]) => printFile(path, file, time)),
   ];
 }
 
 /** Takes the records, oldest first, and then the present. The service has started anew for each. */
-export function printSurvey(states: readonly State[]): string {
-  return `${states.flatMap(printState).join('\n')}\npart\tend`;
+function printStates(states: readonly State[]): readonly string[] {
+  return [...states.flatMap(printState), 'part\tend'];
+}
+
+export function readStates(host: string, states: readonly State[]) {
+  return readRows(host, printStates(states), 'survey');
 }
 
 /** Ranks the changes of several hosts, each with its states. */
 export function rankHosts(hosts: Record<string, readonly State[]>): readonly Entry[] {
-  const surveys = Object.entries(hosts).map(([host, all]) => parseSurvey(host, printSurvey(all)));
-  return rankChanges({ unit: 'db', hosts: ['db-a', 'db-b'] }, surveys);
+  const examined = Object.entries(hosts).map(([host, all]) => readStates(host, all));
+  return rankChanges({ unit: 'db', hosts: ['db-a', 'db-b'] }, examined);
 }
 
 /** Examines one host with these states. */
@@ -114,7 +120,10 @@ export const logLine = (text: string, at = 1_001.1): string => `log\t${at} db[1]
 
 /** Returns what the commands need to reach a host that answers with these states. */
 export function reachHost(...states: readonly State[]): Inquiry {
-  const survey = gzipSync(`${printSurvey(states)}\npart\tactivity\npart\tend`).toString('base64');
-  const out = `survey ${survey}\nsurvey @exit 0\n`;
+  const { survey = [], ...others } = sortRows(printStates(states));
+  const packed = gzipSync(survey.join('\n')).toString('base64');
+  const out = Object.entries({ ...others, survey: [packed] })
+    .flatMap(([name, lines]) => [...lines, '@exit 0'].map((line) => `${name} ${line}\n`))
+    .join('');
   return { unit: 'db', hosts: ['db-a'], run: async () => ({ code: 0, out, err: '' }) };
 }

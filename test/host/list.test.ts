@@ -14,7 +14,7 @@ describe('the last error', () => {
 
   test.each([
     ['has failed', [...failed, ...lines]],
-    ['still runs', ['run\tHealthy=no', ...lines]],
+    ['still runs', ['active\t3', ...lines]],
     ['gives the first line a priority', [...failed, ...lines, `severe\t1001.1 db[1]: ${wrapper}`]],
   ])('has the line after a colon, if the service %s', async (_, facts) => {
     const [, error] = await list({}, { facts });

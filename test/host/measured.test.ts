@@ -1,8 +1,9 @@
 // When `runbook-doctor` may give an all-clear, and what it says about a start that systemd does not make.
 import { expect, test } from 'vitest';
-import { readService } from '../../host/collect/read-unit.ts';
 import { chooseExitCode } from '../../host/commands/verdict.ts';
 import { checkUnit } from '../../host/findings/unit.ts';
+import { readBasics, viewService } from '../../host/index.ts';
+import { transcribe } from './transcripts.ts';
 import { answered, judge, judgeAll } from './verdict-hosts.ts';
 
 test.each([
@@ -24,10 +25,8 @@ test('clients on one host say nothing about another', () => {
 
 function examine(properties: readonly string[], more: Record<string, readonly string[]>) {
   const unit = ['Id=db.service', 'LoadState=loaded', 'UnitFileState=enabled', ...properties];
-  const sections = new Map(
-    Object.entries({ unit, ...more }).map(([name, lines]) => [name, { lines, code: 0 }]),
-  );
-  const service = readService(sections, 0, { unit: 'db', findError: () => undefined });
+  const host = readBasics(transcribe('db-a', { clock: ['0'], unit, ...more }));
+  const service = viewService(host, { unit: 'db', findError: () => undefined });
   const responds = service?.state === 'running';
   const view = { id: 'db-a', login: 'ssh db-a', traits: { unit: 'db' }, log: [], service };
   return checkUnit({ ...view, responds, isServing: responds })

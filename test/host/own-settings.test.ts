@@ -41,7 +41,7 @@ test.for([
     const inspection = inspectRunning('db-a', host);
     expect(listCalledNames(inspection)).toEqual(['stock.example']);
     const verdict = reachVerdict({
-      ...{ unit: 'db', hosts: ['db-a'], inspections: [inspection] },
+      ...{ unit: 'db', hosts: ['db-a'], examined: [inspection] },
       ...{ failures: [], findings: [], gaps: [] },
       called: new Map([['db-a', { 'stock.example': [address] }]]),
     });
@@ -87,6 +87,6 @@ test.for([
     activity: [error, error, error, process(4711, 'db.service', 'db')],
   });
   const examination = { unit: 'db', hosts: ['db-a'], failures: [], findings: [], gaps: [] };
-  const { findings } = reachVerdict({ ...examination, inspections: [inspection] });
+  const { findings } = reachVerdict({ ...examination, examined: [inspection] });
   expect(findings.map(({ code }) => code)).toEqual(codes);
 });

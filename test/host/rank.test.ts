@@ -156,7 +156,7 @@ test('a kernel parameter is taken back live and in its file, and the next line s
 
 test('nothing is offered that would start the service without its data', () => {
   const before = { facts: ['data\t/srv/db', 'file\t/srv/db\td\t700\tdb\tdb\t1\t-'] };
-  const now = { facts: ['run\tHealthy=no', 'run\tLoadState=loaded', 'run\tActiveState=inactive'] };
+  const now = { facts: ['active\t3', 'run\tLoadState=loaded', 'run\tActiveState=inactive'] };
   expect(examine(before, now).offered).toEqual([]);
 });
 

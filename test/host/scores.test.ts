@@ -7,7 +7,7 @@ import { config, examine, failed, logLine, rankHosts, type State } from './hosts
 const good = { files: { [config]: 'rate = 900\n' } };
 const bad = { files: { [config]: 'rate = 1\n' } };
 const add = (state: State, ...facts: readonly string[]): State => ({ ...state, facts });
-const sick = 'run\tHealthy=no';
+const sick = 'active\t3';
 
 describe('on its host, a setting with a tie of 50', () => {
   const sameRun = 'run\tInvocationID=1000';

@@ -281,7 +281,7 @@ describe('what is no fault of this kind of service', () => {
 
 describe("the host's screen", () => {
   const overview = (...activity: readonly string[]) =>
-    reachOverview({ inspections: [inspectRunning('db-a', { activity })], failures: [] });
+    reachOverview({ examined: [inspectRunning('db-a', { activity })], failures: [] });
 
   test('names a failed unit with its last words, however long ago it failed', () => {
     const words = `failure\tMon ${new Date(1_000 * now).toISOString().replace(/T(.*)\..*/, ' $1 UTC')} backup.service[9]: no such bucket`;

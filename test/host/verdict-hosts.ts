@@ -20,7 +20,7 @@ export function judgeAll(hosts: Record<string, Host>, found: readonly Finding[] 
   const verdict = reachVerdict({
     unit: 'db',
     hosts: Object.keys(hosts),
-    inspections: Object.entries(hosts).map(([name, host]) => inspectRunning(name, host)),
+    examined: Object.entries(hosts).map(([name, host]) => inspectRunning(name, host)),
     failures: [],
     findings: found,
     gaps: [],

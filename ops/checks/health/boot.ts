@@ -7,7 +7,7 @@ import {
   isLoopback,
   listBootObstacles,
   maskLikelySecrets,
-  readService,
+  readUnit,
   type Sections,
   sectionScript,
   writeUnitPrelude,
@@ -54,7 +54,7 @@ export function judgeBoot(answers: ReadonlyMap<string, Sections>): CheckResult {
 
 /** Returns undefined if systemd does not say. */
 function listObstacles(sections: Sections): readonly string[] | undefined {
-  const service = readService(sections, Date.now(), { unit, findError: () => undefined });
+  const service = readUnit(sections);
   if (service?.state === 'masked') return ['its service is masked'];
   if (service === null || service.startsAtBoot === null) return undefined;
   // Errors in the files that it names do not count, because the unit's variables may name others.

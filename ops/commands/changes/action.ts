@@ -52,13 +52,13 @@ async function isRetired(connection: Connection, node: string): Promise<boolean>
 }
 
 async function prepareInquiry(connection: Connection, { node, during }: Options): Promise<Inquiry> {
-  const findVeto: Inquiry['findVeto'] = async (surveys) => {
+  const findVeto: Inquiry['findVeto'] = async (hosts) => {
     const marks = await readMarks(
       connection,
-      surveys.map(({ host }) => host),
+      hosts.map(({ host }) => host),
     );
     const retired = await Promise.all(
-      surveys.map(
+      hosts.map(
         async ({ host, now }) =>
           readProperty(now, 'ActiveState') === 'inactive' &&
           (await isRetired(connection, host)) &&

@@ -5,7 +5,7 @@ import {
   checkNames,
   checkPorts,
   checkUnit,
-  foldCrashes,
+  diagnoseHosts,
   isCritical,
   listCriticalHosts,
   sortFindings,
@@ -66,13 +66,12 @@ function diagnoseCluster(all: Facts): readonly Finding[] {
   const refusing = local.flatMap(({ code, affects }) =>
     code === 'histories-differ' ? affects : [],
   );
-  const deaf = listCriticalHosts(local.filter(({ code }) => meanings[code].explainsLostPackets));
-  const traffic = trafficFindings(views, facts, new Set([...deaf, ...refusing]));
-  const causes = foldCrashes([...local, ...traffic], views, meanings);
-  const silent = facts.nodes.filter(
-    (node) => !listCriticalHosts(causes).has(node.id) && !isAway(node, facts),
-  );
-  const known = [...causes, ...silent.flatMap(silence), ...answerFindings(facts)];
+  const causes = diagnoseHosts(views, local, {
+    meanings,
+    checkTraffic: (deaf) => trafficFindings(views, facts, new Set([...deaf, ...refusing])),
+    reportSilence: ({ node }) => (isAway(node, facts) ? [] : silence(node)),
+  });
+  const known = [...causes, ...answerFindings(facts)];
   const explained = new Set(
     known.filter(isCritical).flatMap(({ node, affects }) => [node ?? '', ...affects]),
   );

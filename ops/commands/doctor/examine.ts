@@ -114,7 +114,7 @@ async function examineOnce(
     measurement === undefined
       ? []
       : [
-          ...findRecurring(facts, evidence, surroundings.hosts.inspections),
+          ...findRecurring(facts, evidence, surroundings.hosts.examined),
           ...reportDenials(listDenials(facts, surroundings)),
           ...reportBlockedWork(facts),
           ...findBursts(facts, surroundings, measurement.looks),
@@ -144,7 +144,7 @@ function findLastTrouble(
   surroundings: Surroundings,
 ): number | undefined {
   const times = [
-    findUnexplainedLoss(facts, evidence, surroundings.hosts.inspections) ?? [],
+    findUnexplainedLoss(facts, evidence, surroundings.hosts.examined) ?? [],
     listDenials(facts, surroundings).map(({ at }) => at / 1_000),
   ].flat();
   return times.length === 0 ? undefined : Math.max(...times);

@@ -1,6 +1,6 @@
 // Collects the evidence for a cluster in trouble: what its clients see, and what has happened on its hosts or pods.
 import type { ResponseOf } from '../../../cluster/contract.ts';
-import { type Inspected, readInspections, type Transcript } from '../../../host/index.ts';
+import { type HostResults, readHosts, type Transcript } from '../../../host/index.ts';
 import { type Look, takeLook } from '../../checks/condition/look.ts';
 import type { PodChanges } from '../../checks/pods/changes/report.ts';
 import { describeReason, Failure } from '../../cli/failure.ts';
@@ -20,7 +20,7 @@ export type Surroundings = {
   /** The settings that an operator can change through the API, as they are in effect. Absent if no node has said. */
   readonly replication?: Readonly<Record<string, string | number>>;
   /** Each host is called by the id of its node. */
-  readonly hosts: Inspected;
+  readonly hosts: HostResults;
   /** What the hosts have printed. */
   readonly transcripts: readonly Transcript[];
   readonly access?: readonly Access[];
@@ -44,10 +44,8 @@ export async function inspectCluster(
   const answering = facts.nodes.filter(({ api }) => api.health !== null);
   const targets = answering.map(({ id, url }) => ({ node: id, url }));
   const hosts = examineHosts(facts.nodes, connection, memory);
-  // An examination measures only the logins that were there before its glance, so these reads do not count as load.
-  const glances = Promise.all(
-    hosts.map(({ examination }) => examination.until('glance', configMs)),
-  );
+  // An examination measures only the logins that were there before its basics, so these reads do not count as load.
+  const basics = Promise.all(hosts.map(({ examination }) => examination.basics(configMs)));
   const [glance, replication, transcripts, pods, disks, hostNames] = await Promise.all([
     takeLook(targets, () => []),
     askReplication(answering),
@@ -55,12 +53,12 @@ export async function inspectCluster(
       hosts.map(async ({ id, examination }) => ({ ...(await examination.whole()), host: id })),
     ),
     inspectPods(connection),
-    glances.then(() => readIdleDisks(facts, connection)),
+    basics.then(() => readIdleDisks(facts, connection)),
     nameUnexpectedHosts(facts),
   ]);
   return {
     glance,
-    hosts: readInspections(transcripts),
+    hosts: readHosts(transcripts),
     transcripts,
     access: facts.nodes.map((node) => findAccess(node, transcripts)),
     disks,

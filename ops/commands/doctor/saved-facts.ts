@@ -1,5 +1,5 @@
 // Saves all that an examination has collected, and examines it again later without a cluster.
-import { maskLikelySecrets, readInspections, type Transcript } from '../../../host/index.ts';
+import { maskLikelySecrets, readHosts, type Transcript } from '../../../host/index.ts';
 import { findHostOutput, readHostOutput } from './collect/read-host.ts';
 import type { AlertState } from './evidence/opening.ts';
 import { examineCluster, type Request, type Source } from './examine.ts';
@@ -117,14 +117,14 @@ export function parseSavedFacts(text: string): SavedFacts {
     if (value?.[mapKey] !== undefined) return new Map(Object.entries(value[mapKey]));
     if (value?.[outputKey] !== undefined) return transcripts[value[outputKey]];
     if (value?.host?.transcript !== undefined) return { ...value, ...readHostOutput(value.host) };
-    return key === 'surroundings' ? { ...value, hosts: readInspections(value.transcripts) } : value;
+    return key === 'surroundings' ? { ...value, hosts: readHosts(value.transcripts) } : value;
   });
 }
 
 /** Stands in for the evidence of facts that were saved without any. */
 const uninspected: Surroundings = {
   glance: { at: 0, readings: [], silent: [] },
-  hosts: { inspections: [], failures: [] },
+  hosts: { examined: [], failures: [] },
   transcripts: [],
 };
 

@@ -68,7 +68,7 @@ export async function examine(
     inspect: async () => ({
       glance,
       transcripts: [],
-      hosts: { inspections: [], failures: [] },
+      hosts: { examined: [], failures: [] },
       ...inspect(nowMs / 1_000),
     }),
     measureAlert: async (name) => ({ name, state: 'over', symptoms: [], gaps: [] }),

@@ -1,14 +1,15 @@
 // Output of hosts that the test machines cannot produce.
 import { expect, test } from 'vitest';
-import { readLog } from '../../../host/collect/read-journal.ts';
 import { readVolume } from '../../../host/collect/read-storage.ts';
+import { readBasics, viewLog } from '../../../host/index.ts';
 import { readSections } from '../../../host/model/sections.ts';
 import { readNodeNetwork } from '../../../ops/commands/doctor/collect/read-network.ts';
 import { readNodeService } from '../../../ops/commands/doctor/collect/read-service.ts';
 import { settingsInFile } from '../../../ops/commands/doctor/collect/settings.ts';
+import { toSections, transcribe } from '../../host/transcripts.ts';
 
-function sections(outputs: Readonly<Record<string, readonly string[]>>) {
-  return new Map(Object.entries(outputs).map(([name, lines]) => [name, { lines, code: 0 }]));
+function readHost(outputs: Readonly<Record<string, readonly string[]>>) {
+  return readBasics(transcribe('db-a', { clock: ['100'], ...outputs }));
 }
 
 test('a greeting, a command that timed out and one that was cut off leave no section', () => {
@@ -23,7 +24,7 @@ test('a kill by the kernel is out of memory, with the limits of the unit', () =>
     'SubState=auto-restart',
     'NRestarts=0',
   ];
-  const output = sections({
+  const host = readHost({
     unit: [...unit, 'MemoryMax=104857600', 'MemoryHigh=infinity', 'CPUQuotaPerSecUSec=200ms'],
     exits: [
       "50.0 systemd[1]: engram.service: Failed with result 'exit-code'.",
@@ -33,7 +34,7 @@ test('a kill by the kernel is out of memory, with the limits of the unit', () =>
     ],
     log: ['49.9 engram[5]: engram: An error of an earlier run.'],
   });
-  expect(readNodeService(output, 100_000)).toMatchObject({
+  expect(readNodeService(host)).toMatchObject({
     state: 'failing',
     exits: [{ agoMs: 2_000, status: 'status=9/KILL', outOfMemory: true, error: null }],
     limits: { memory: 104_857_600, cpus: 0.2 },
@@ -41,13 +42,11 @@ test('a kill by the kernel is out of memory, with the limits of the unit', () =>
 });
 
 test('a start that systemd gives up on is a crash, even if the node leaves in good order', () => {
-  const output = sections({
+  const host = readHost({
     unit: ['LoadState=loaded', 'ActiveState=activating', 'NRestarts=1'],
     exits: ["98.0 systemd[1]: engram.service: Failed with result 'timeout'."],
   });
-  expect(readNodeService(output, 100_000)?.exits).toMatchObject([
-    { status: 'timeout', crashed: true },
-  ]);
+  expect(readNodeService(host)?.exits).toMatchObject([{ status: 'timeout', crashed: true }]);
 });
 
 test('the log has neither a secret that the node quotes, nor lines of its configuration', () => {
@@ -55,7 +54,7 @@ test('the log has neither a secret that the node quotes, nor lines of its config
     `1.0 engram[5]: engram: Cannot read \`${'ab'.repeat(32)}\``,
     '1.0 engram[5]: 12:  # was hunter2',
   ];
-  expect(readLog(sections({ log }))).toEqual([
+  expect(viewLog(readHost({ log }))).toEqual([
     '1970-01-01T00:00:01.000Z engram: Cannot read `[masked]`',
   ]);
 });
@@ -67,27 +66,27 @@ test('iptables counts as a packet filter, without the rules for containers', () 
     '-A DOCKER-ISOLATION -j DROP',
     '-A INPUT -p udp -j REJECT',
   ];
-  expect(readNodeNetwork(sections({ iptables }), []).dropping).toEqual([iptables[0], iptables[3]]);
+  const { network } = readHost({ iptables });
+  expect(readNodeNetwork(network, new Map(), []).dropping).toEqual([iptables[0], iptables[3]]);
 });
 
 test('a volume beside the data directory is not its volume, and room is shown where it is used', () => {
   const folder = (mebibytes: number, path: string) =>
     `folder\t${mebibytes * 2 ** 20}\t1\t0\t0\t${path}`;
-  const volume = readVolume(
-    sections({
-      volume: ['/srv/engram/data', '/', '4096 1000 10 500 400'],
-      mounts: ['/ ext4 rw,errors=remount-ro', '/srv/eng ext4 ro', '/other ext4 rw'],
-      fstab: ['/ ext4 defaults', 'none swap sw', '/srv/engram2 ext4 defaults'],
-      'fillers:1': [
-        folder(900, '/var'),
-        folder(890, '/var/log'),
-        folder(90, '/var/log/a'),
-        folder(80, '/home'),
-        `large\t${79 * 2 ** 20}\t/home/core`,
-      ],
-      'fillers:2': [folder(5_000, '/other')],
-    }),
-  );
+  const { storage } = readHost({
+    mounts: ['/ ext4 rw,errors=remount-ro', '/srv/eng ext4 ro', '/other ext4 rw'],
+    fstab: ['/ ext4 defaults', 'none swap sw', '/srv/engram2 ext4 defaults'],
+    'fillers:1': [
+      folder(900, '/var'),
+      folder(890, '/var/log'),
+      folder(90, '/var/log/a'),
+      folder(80, '/home'),
+      `large\t${79 * 2 ** 20}\t/home/core`,
+    ],
+    'fillers:2': [folder(5_000, '/other')],
+  });
+  const answers = toSections({ volume: ['/srv/engram/data', '/', '4096 1000 10 500 400'] });
+  const volume = readVolume(storage, answers);
   expect(volume).toMatchObject({ readOnly: false, unmounted: null });
   expect(volume?.largest.map(({ path }) => path)).toEqual(['/var/log', '/home/core']);
 });

@@ -5,12 +5,14 @@ import { type AddressInfo, createServer } from 'node:net';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
 import {
+  readHostNetwork,
   readSections,
   readVolume,
   sectionScript,
   writeProbesPrelude,
   writeVolumeCommand,
 } from '../../../host/index.ts';
+import { readStorage } from '../../../host/model/storage.ts';
 import { writeExamination } from '../../../host/shell/script.ts';
 import { nodeScript } from '../../../ops/commands/doctor/collect/node.precomputed.ts';
 import { readNodeNetwork } from '../../../ops/commands/doctor/collect/read-network.ts';
@@ -43,7 +45,9 @@ test('a port that accepts and is too busy for the TLS handshake is not blocked',
   const { port } = server.address() as AddressInfo;
   const peer = { id: 'a', address: '127.0.0.1', scheme: 'https', port, swimPort: port };
   const sections = await run({ 'tcp:0': connectCommand(peer, null) }, 60);
-  expect(readNodeNetwork(sections, [peer]).links).toMatchObject([{ tcp: 'connected' }]);
+  expect(readNodeNetwork(readHostNetwork(sections), sections, [peer]).links).toMatchObject([
+    { tcp: 'connected' },
+  ]);
 });
 
 test.each(['http', 'https'])('a path that loses large packets is seen over %s', async (scheme) => {
@@ -60,7 +64,9 @@ test.each(['http', 'https'])('a path that loses large packets is seen over %s', 
   const { port } = server.address() as AddressInfo;
   const peer = { id: 'a', address: '127.0.0.1', scheme, port, swimPort: port };
   const sections = await run({ 'tcp:0': connectCommand(peer, null) }, 60);
-  expect(readNodeNetwork(sections, [peer]).links).toMatchObject([{ tcp: 'small-only' }]);
+  expect(readNodeNetwork(readHostNetwork(sections), sections, [peer]).links).toMatchObject([
+    { tcp: 'small-only' },
+  ]);
 });
 
 test('output stays text, whatever a shell could make of it', async () => {
@@ -76,7 +82,7 @@ test('systemd is asked once, and only the known variables of the unit leave the 
 'Environment=PASSWORD=hunter2 ENGRAM_DATA_DIR=/d' 'EnvironmentFiles=${folder}/env (ignore_errors=no)'`;
   await writeFile(`${folder}/systemctl`, systemctl, { mode: 0o755 });
   const { stdout } = await execa('sh', ['-s'], {
-    input: writeExamination({ unit: 'made-up' }, 'glance', nodeAddition),
+    input: writeExamination({ unit: 'made-up' }, 'basics', nodeAddition),
     env: { PATH: `${folder}:${process.env['PATH']}` },
   });
   const sections = readSections(stdout);
@@ -90,9 +96,10 @@ test('systemd is asked once, and only the known variables of the unit leave the 
 
 test('a volume is as full as `df` says', async () => {
   const folder = await scratchFolder();
-  const volume = writeVolumeCommand(folder, new Map());
+  const storage = readStorage(new Map());
+  const volume = writeVolumeCommand(folder, storage);
   const sections = await run({ volume, df: `df --output=pcent '${folder}' | tr -dc 0-9` }, 60);
-  const { size = 0, free = 0 } = readVolume(sections)?.bytes ?? {};
+  const { size = 0, free = 0 } = readVolume(storage, sections)?.bytes ?? {};
   // `df` rounds up, and other tests write meanwhile.
   expect(Math.abs(100 * (1 - free / size) - Number(sections.get('df')?.lines[0]))).toBeLessThan(2);
 });

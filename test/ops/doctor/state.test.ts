@@ -81,7 +81,7 @@ test('without Prometheus, a node whose network has changed gets no all-clear for
       records: records.map((record) => ({ ...record, facts: setNetwork(record, 24) })),
       now: { ...present, facts: setNetwork(present, prefix) },
     };
-    const hosts = { inspections: [inspection], failures: [] };
+    const hosts = { examined: [inspection], failures: [] };
     return (await examine(facts, () => ({ hosts }), request)).screen;
   };
   expect(await show(24)).toMatch(/^.*Prometheus was not asked\.\n.*No problem found on db-b$/s);
@@ -97,12 +97,12 @@ function loseMember(losses: readonly number[], seconds: number) {
     level: 'info',
   });
   const complaints = losses.filter((at) => at <= seconds).map((at) => ({ at: hostNow + at, text }));
-  const inspections = ids.map((id) => {
+  const examined = ids.map((id) => {
     const one = inspect(id, {});
     const activity = { ...one.activity, complaints: id === 'db-a' ? complaints : [] };
     return { ...one, now: { ...one.now, at: hostNow + seconds }, activity };
   });
-  return { hosts: { inspections, failures: [] } };
+  return { hosts: { examined, failures: [] } };
 }
 
 test('a member that was lost repeatedly until a fix gets its all-clear once the next loss is overdue', async () => {

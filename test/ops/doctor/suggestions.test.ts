@@ -1,6 +1,6 @@
 // Which one directive or key `doctor` blames, when it suggests an edit, and when it leaves a node alone.
 import { expect, test } from 'vitest';
-import { readReachedLimits } from '../../../host/collect/read-unit.ts';
+import { readReachedLimits } from '../../../host/model/unit.ts';
 import { diagnose } from '../../../ops/commands/doctor/diagnose.ts';
 import type { Exit, NodeFacts } from '../../../ops/commands/doctor/facts.ts';
 import { reportOf, reportText } from '../../../ops/commands/doctor/report.ts';

@@ -60,7 +60,7 @@ export async function collect(wanted: CollectOptions): Promise<Facts> {
   const unchecked: Unchecked[] = [];
   const monitoring = prometheus === undefined ? null : askPrometheus(prometheus, timeoutMs / 2);
   if (monitoring === null) unchecked.push(unaskedPrometheus);
-  const depth = order.reason === 'first' ? 'whole' : 'glance';
+  const depth = order.reason === 'first' ? 'whole' : 'basics';
   const terms = { environment, depth, left, commandSeconds } as const;
   const visits = targets.map((target) => new Visit(target, terms));
   const isKnown = () =>
@@ -165,7 +165,7 @@ async function finish(visit: Visit, questions: Questions, memory: Memory) {
   if (api.health !== null && !questions.peers.some(({ id }) => id === api.health?.id))
     visit.gaps.push({ what: 'the incoming traffic', why: tooLate.ports });
   const reading: Reading = { api, atMs: visit.begunMs };
-  const mark = isIn ? arrival.glance.sections.get('mark') : undefined;
+  const mark = isIn ? arrival.transcript.sections.get('mark') : undefined;
   const facts: Omit<NodeFacts, 'id'> = {
     url: visit.asking.url,
     login: `ssh ${visit.login.host}`,

@@ -2,20 +2,16 @@
 // node's unit and configuration.
 
 import {
-  askFurther,
+  askQuestions,
   beginExamination,
   createSsh,
   type Depth,
   type Examination,
-  findGap,
   type Gap,
-  glanceSections,
-  linesOf,
+  type HostBasics,
   notRunCode,
-  readClock,
-  type Sections,
-  type Subject,
-  sectionScript,
+  readBasics,
+  type Topics,
   type Transcript,
 } from '../../../../host/index.ts';
 import { recordedService } from '../../../client/recorder.ts';
@@ -46,7 +42,9 @@ export type Login = {
 export type Arrival = {
   /** It may still be going on. */
   readonly examination: Examination;
-  readonly glance: Transcript;
+  /** What had come with the basics. */
+  readonly transcript: Transcript;
+  readonly basics: HostBasics;
   readonly service: HostFacts['service'];
   readonly installation: Installation | null;
 };
@@ -64,12 +62,16 @@ export type { Gap };
 const examinationMs = 30_000;
 
 /** What is not known if one of Engram's own commands fails or takes too long. */
-const subjects: Readonly<Record<string, Subject>> = {
+const topics: Topics = {
   program: { what: 'the program', answersBelow: Infinity },
   release: { what: 'the release' },
   check: { what: 'the configuration', answersBelow: notRunCode },
   segments: { what: 'the files of the log' },
-  udp: { what: 'the UDP connections' },
+  udp: {
+    what: 'the UDP connections',
+    findFlaw: ({ lines }) =>
+      lines.some((line) => /^\d+ $/.test(line)) ? '`engram ping` does not work there' : undefined,
+  },
 };
 
 export function examineNode(
@@ -84,17 +86,19 @@ export function examineNode(
 export async function arrive(login: Login): Promise<Arrival | LoginFailure> {
   const examination = examineNode(login.host, login.environment, login.depth);
   const limitMs = Math.min(login.left(), 1_000 * login.commandSeconds);
-  const glance = await examination.until('glance', limitMs);
-  const arrival = readArrival(glance);
-  if ('service' in arrival) return { ...arrival, examination, glance };
+  const transcript = await examination.basics(limitMs);
+  const arrival = readArrival(transcript);
+  if ('service' in arrival) return { ...arrival, examination, transcript };
   examination.stop();
   return arrival;
 }
 
-function readArrival(glance: Transcript): Pick<Arrival, 'service' | 'installation'> | LoginFailure {
-  const { sections, ending } = glance;
-  const clock = readClock(glance);
-  if (clock === undefined) {
+function readArrival(
+  transcript: Transcript,
+): Pick<Arrival, 'basics' | 'service' | 'installation'> | LoginFailure {
+  const { sections, ending } = transcript;
+  const basics = readBasics(transcript);
+  if (basics.clock === undefined) {
     if (ending.kind !== 'ended') return { kind: 'unreachable', text: tooLate.answer };
     const text = ending.said || 'the login ended without an answer';
     const isAway = /timed out|No route|unreachable|Could not resolve/.test(text);
@@ -102,10 +106,10 @@ function readArrival(glance: Transcript): Pick<Arrival, 'service' | 'installatio
   }
   if (['user', 'unit', 'path', 'mark'].some((name) => !sections.has(name)))
     return { kind: 'denied', text: tooLate.answer };
-  const service = readNodeService(sections, clock.now);
+  const service = readNodeService(basics);
   if (service === null)
     return { kind: 'denied', text: 'systemctl does not report the state of the service' };
-  return { service, installation: readInstallation(sections) };
+  return { basics, service, installation: readInstallation(basics, sections) };
 }
 
 export type Answered = {
@@ -117,45 +121,38 @@ export type Answered = {
 
 export async function askNodeHost(
   login: Login,
-  { examination, glance, installation }: Arrival,
+  { examination, transcript, basics, installation }: Arrival,
   { peers, salt, order }: Questions,
   before: EarlierAnswers | undefined,
 ): Promise<Answered> {
-  if (installation === null || linesOf(glance.sections, 'user')[0] !== '0') {
+  if (installation === null || !basics.isRoot) {
     const why =
       installation === null
         ? 'systemd has no unit that says where they are'
         : '`sudo -n` is refused';
-    return { transcript: glance, gaps: [{ what: 'the files and the network', why }] };
+    return { transcript, gaps: [{ what: 'the files and the network', why }] };
   }
-  const commands = listFurtherCommands(installation, glance.sections, peers, salt);
-  const kept = selectKept(before, { commands, sections: glance.sections }, order);
-  const open = Object.fromEntries(Object.entries(commands).filter(([name]) => !kept.has(name)));
-  const prelude = writeFurtherPrelude(installation);
-  const script = sectionScript(open, login.commandSeconds, prelude, listTurns(open, order));
-  const [further, { sections: examined }] = await Promise.all([
-    askFurther(createSsh(login.environment, login.left()), login.host, script),
-    examination.until('fillers', login.left()),
+  const commands = listFurtherCommands(installation, basics.storage, peers, salt);
+  const [asked, latest] = await Promise.all([
+    askQuestions(createSsh(login.environment, login.left()), login.host, {
+      commands,
+      prelude: writeFurtherPrelude(installation),
+      limitSeconds: login.commandSeconds,
+      turns: listTurns(commands, order),
+      kept: selectKept(before, { commands, sections: transcript.sections }, order),
+      topics,
+    }),
+    examination.basicsAndFillers(login.left()),
   ]);
-  const sections = new Map([...examined, ...kept, ...further]);
-  const gaps = [...glanceSections, ...Object.keys(commands)].flatMap(
-    (name) => findNodeGap(name, sections) ?? [],
-  );
+  const sections = new Map([...latest.sections, ...asked.answers]);
+  const gaps = [...readBasics(latest).gaps, ...asked.gaps];
   const unread = {
     what: 'the data directory and the network',
     why: 'the configuration cannot be read',
   };
   return {
-    transcript: { ...glance, sections },
+    transcript: { ...transcript, sections },
     gaps: installation.settings === null ? [...gaps, unread] : gaps,
     answers: { commands, sections },
   };
-}
-
-function findNodeGap(name: string, sections: Sections): Gap | undefined {
-  const isPingSilent =
-    name === 'udp' && sections.get(name)?.lines.some((line) => /^\d+ $/.test(line));
-  if (isPingSilent)
-    return { what: 'the UDP connections', why: '`engram ping` does not work there' };
-  return findGap(name, sections, subjects);
 }

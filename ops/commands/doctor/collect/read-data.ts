@@ -13,14 +13,14 @@ const identity = z.object({
   drain: z.object({ startedAt: z.iso.datetime(), endedAt: z.string().nullish() }).nullish(),
 });
 
-export function readData(sections: Sections): Data | null {
+/** `now` is the host's time at the first login. */
+export function readData(sections: Sections, now: number): Data | null {
   const [path] = linesOf(sections, 'volume');
   if (path === undefined) return null;
   const stored = parseJson(identity, linesOf(sections, 'identity').join(''));
   const drain = stored?.drain;
   // A drain that has ended since the first login still explains what that login saw.
-  const isOpen =
-    !drain?.endedAt || Date.parse(drain.endedAt) >= 1_000 * Number(linesOf(sections, 'clock')[0]);
+  const isOpen = !drain?.endedAt || Date.parse(drain.endedAt) >= now;
   return {
     path,
     node: stored?.node_id ?? null,

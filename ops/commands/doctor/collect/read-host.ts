@@ -1,11 +1,5 @@
 // From what a node's host has printed to its facts. The functions are pure.
-import {
-  linesOf,
-  readClock,
-  readLog,
-  readVolume,
-  type Transcript,
-} from '../../../../host/index.ts';
+import { readBasics, readVolume, type Transcript, viewLog } from '../../../../host/index.ts';
 import type { HostFacts, NodeFacts } from '../facts.ts';
 import { readData } from './read-data.ts';
 import { readConfiguration, readInstallation, readProgram } from './read-installation.ts';
@@ -38,12 +32,13 @@ export function findHostOutput(node: NodeFacts & WithOutput): HostOutput | undef
 
 function readHostFacts({ transcript, peers, restarted }: HostOutput): HostFacts | null {
   const { sections } = transcript;
-  const clock = readClock(transcript);
-  const service = clock && readNodeService(sections, clock.now);
+  const host = readBasics(transcript);
+  const { clock } = host;
+  const service = readNodeService(host);
   if (!clock || !service) return null;
-  const known = { clock: clock.offset, service, log: readLog(sections) };
-  const installation = readInstallation(sections);
-  if (installation === null || linesOf(sections, 'user')[0] !== '0')
+  const known = { clock: clock.offset, service, log: viewLog(host) };
+  const installation = readInstallation(host, sections);
+  if (installation === null || !host.isRoot)
     return {
       ...known,
       program: null,
@@ -56,8 +51,13 @@ function readHostFacts({ transcript, peers, restarted }: HostOutput): HostFacts 
     ...known,
     program: readProgram(sections, installation),
     configuration: readConfiguration(sections, installation),
-    data: readData(sections),
-    volume: readVolume(sections),
-    network: readNodeNetwork(sections, installation.settings === null ? [] : peers, restarted),
+    data: readData(sections, clock.now),
+    volume: readVolume(host.storage, sections),
+    network: readNodeNetwork(
+      host.network,
+      sections,
+      installation.settings === null ? [] : peers,
+      restarted,
+    ),
   };
 }

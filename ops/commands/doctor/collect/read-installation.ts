@@ -1,10 +1,10 @@
 // From the output of a host's commands to the facts of its program and configuration. The functions are pure.
 
 import {
+  type HostBasics,
   linesOf,
   maskLikelySecrets,
   readCertificate,
-  readProperties,
   type Sections,
 } from '../../../../host/index.ts';
 import type { Configuration, Program } from '../facts.ts';
@@ -12,11 +12,13 @@ import type { Installation } from './scripts.ts';
 import { settingsInFile } from './settings.ts';
 
 /** Null without a unit that systemd has loaded. */
-export function readInstallation(sections: Sections): Installation | null {
-  const unit = readProperties(sections);
-  const program = /path=(\S+)/.exec(unit?.['ExecStart'] ?? '')?.[1];
+export function readInstallation(
+  { properties }: HostBasics,
+  sections: Sections,
+): Installation | null {
+  const program = /path=(\S+)/.exec(properties['ExecStart'] ?? '')?.[1];
   const [config] = linesOf(sections, 'path');
-  if (unit === null || program === undefined || config === undefined) return null;
+  if (program === undefined || config === undefined) return null;
   const pairs = linesOf(sections, 'variables').map(
     (line) => /^(\w+)=(.*)$/.exec(line)?.slice(1) ?? [],
   );
@@ -25,7 +27,7 @@ export function readInstallation(sections: Sections): Installation | null {
   const text =
     encoded?.code === 0 ? Buffer.from(encoded.lines.join(''), 'base64').toString() : null;
   const settings = text === null ? null : settingsInFile(text, variables);
-  return { program, user: unit['User'] || 'root', config, variables, settings };
+  return { program, user: properties['User'] || 'root', config, variables, settings };
 }
 
 export function readProgram(sections: Sections, { program: path }: Installation): Program | null {

@@ -1,15 +1,22 @@
 // From the output of a host's commands to the facts of its network, with the answers to its pings. The functions are pure.
-import { linesOf, type Network, readNetwork, type Sections } from '../../../../host/index.ts';
+import {
+  type HostNetwork,
+  linesOf,
+  type Network,
+  readNetwork,
+  type Sections,
+} from '../../../../host/index.ts';
 import { ports } from '../../../client/ports.ts';
 import type { Peer } from './scripts.ts';
 
 /** The links to the nodes that have `restarted` meanwhile count as not tried. */
 export function readNodeNetwork(
+  own: HostNetwork,
   sections: Sections,
   peers: readonly Peer[],
   restarted: readonly string[] = [],
 ): Network {
-  const network = readNetwork(sections, peers, ports);
+  const network = readNetwork(own, sections, peers, ports);
   const links = network.links.map((link, index) =>
     restarted.includes(link.to)
       ? { ...link, tcp: null, udp: null }

@@ -1,5 +1,5 @@
 // From what systemd and its journal say to the facts of a node's service. The functions are pure.
-import { readService, type Sections, type Service } from '../../../../host/index.ts';
+import { type HostBasics, type Service, viewService } from '../../../../host/index.ts';
 import { unit } from '../findings/traits.ts';
 
 // For example `{"level":"error","message":"node-failed","reason":"…"}`.
@@ -7,9 +7,9 @@ const failureEvent = /"message":"node-failed".*"reason":"((?:[^"\\]|\\.)*)"/;
 // For example `engram: Cannot read …`, or from the runtime `FATAL ERROR: …`, `# Fatal error in …` and `TypeError: …`.
 const plainError = /^(?:engram: |FATAL ERROR: |# (?=Fatal))(.+)|^(\w*Error\b.*)/;
 
-/** Null if the host does not even say whether the service is active. `now` is the host's time. */
-export function readNodeService(sections: Sections, now: number): Service | null {
-  return readService(sections, now, { unit, findError });
+/** Null if the host does not even say whether the service is active. */
+export function readNodeService(host: HostBasics): Service | null {
+  return viewService(host, { unit, findError });
 }
 
 function findError(text: string): string | undefined {

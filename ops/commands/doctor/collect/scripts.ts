@@ -6,7 +6,7 @@ import {
   listNameCommands,
   listRouteCommands,
   quoteWords,
-  type Sections,
+  type Storage,
   withPort,
   writeProbesPrelude,
   writeVolumeCommand,
@@ -66,7 +66,7 @@ export function listTurns(
 /** What depends on the unit and the configuration, as root. `salt` makes the checksums of secrets useless to others. */
 export function listFurtherCommands(
   installation: Installation,
-  glance: Sections,
+  storage: Storage,
   peers: readonly Peer[],
   salt: string,
 ): Commands {
@@ -81,7 +81,7 @@ export function listFurtherCommands(
   return {
     ...ofProgram,
     ...listFileCommands(config, settings, salt),
-    volume: writeVolumeCommand(settings.data, glance),
+    volume: writeVolumeCommand(settings.data, storage),
     identity: quoteWords('print_identity', settings.data),
     segments: quoteWords('print_log_files', settings.data),
     access: quoteWords('print_denied', settings.data, 'wal/*', ...dataEntries),

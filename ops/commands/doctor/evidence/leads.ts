@@ -21,7 +21,7 @@ export function gatherClusterEvidence(facts: Facts, surroundings: Surroundings):
   const { hosts, pods } = surroundings;
   const subject = { unit: recordedService.unit, hosts: facts.nodes.map(({ id }) => id) };
   const found =
-    typeof pods === 'object' ? readPodChanges(pods) : gatherEvidence(subject, hosts.inspections);
+    typeof pods === 'object' ? readPodChanges(pods) : gatherEvidence(subject, hosts.examined);
   const isShort = found.leads.some(({ subject }) => subject === 'space');
   const own = [
     ...findHeavyClient(facts, surroundings),

@@ -1,7 +1,7 @@
 // Trouble that comes and goes. A healthy moment is no all-clear while the trouble is due again. The functions are pure.
 import {
   type Evidence,
-  type Inspected,
+  type Host,
   isDueAgain,
   readProperty,
   reportRelapse,
@@ -12,19 +12,17 @@ import { duration, type Finding, finding, showLog } from '../findings/finding.ts
 import { isInMaintenance } from '../findings/situation.ts';
 import { unit } from '../findings/traits.ts';
 
-type Inspections = Inspected['inspections'];
-
 export function findRecurring(
   facts: Facts,
   { relapses, leads }: Evidence,
-  inspections: Inspections,
+  examined: readonly Host[],
 ): readonly Finding[] {
   const working = facts.nodes.filter((node) => !isInMaintenance(node, facts));
   const restarted = relapses.filter(({ host }) => working.some(({ id }) => id === host));
   if (restarted.length > 0) return restarted.map((relapse) => reportRelapse(relapse, unit));
   // A node that is cut off also takes all others for dead, so the one that most nodes have lost is named.
   const [worst] = working
-    .map((node) => ({ node, reports: listLosses(node.id, inspections, leads) }))
+    .map((node) => ({ node, reports: listLosses(node.id, examined, leads) }))
     .filter(({ reports }) => reports.length > 0)
     .toSorted((left, right) => right.reports.length - left.reports.length);
   const times = worst?.reports[0];
@@ -46,11 +44,11 @@ export function findRecurring(
 export function findUnexplainedLoss(
   facts: Facts,
   { relapses, leads }: Evidence,
-  inspections: Inspections,
+  examined: readonly Host[],
 ): number | undefined {
   const lost = facts.nodes
     .filter((node) => !isInMaintenance(node, facts))
-    .map(({ id }) => ({ id, times: listLosses(id, inspections, leads).flat() }))
+    .map(({ id }) => ({ id, times: listLosses(id, examined, leads).flat() }))
     .filter(({ times }) => times.length > 0);
   if (lost.length === 0 || relapses.length > 0 || lost.some(({ id }) => hasSuspect(id, leads)))
     return undefined;
@@ -70,13 +68,13 @@ const singleLossSeconds = 60;
 /** For each node that keeps losing this member, returns the times at which it did since the member's last start. */
 function listLosses(
   member: string,
-  inspections: Inspections,
+  examined: readonly Host[],
   leads: Evidence['leads'],
 ): readonly (readonly number[])[] {
-  const own = inspections.find(({ host }) => host === member);
+  const own = examined.find(({ host }) => host === member);
   if (own === undefined) return [];
   const started = Number(readProperty(own.now, 'Started'));
-  return inspections.flatMap(({ now, activity }) => {
+  return examined.flatMap(({ now, activity }) => {
     const times = activity.complaints
       .filter(({ at, text }) => at > started && reportsDeath(text, member))
       .map(({ at }) => at);

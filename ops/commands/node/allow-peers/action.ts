@@ -10,6 +10,7 @@ import {
   readHostNetwork,
   readSections,
   reportLogin,
+  traceTraffic,
   writeNetworkScript,
 } from '../../../../host/index.ts';
 import { describeReason, Failure, Refusal } from '../../../cli/failure.ts';
@@ -83,7 +84,7 @@ async function findPeers(connection: Connection): Promise<readonly NodeEnd[]> {
 async function readFirewall(host: Host, peers: readonly NodeEnd[]) {
   const ran = await runOnHost(host, `${reportLogin}; sudo -n sh -s`, writeNetworkScript(30));
   const sections = readSections(requireSuccess(host, ran, 'read the firewall'));
-  const { blocks } = readHostNetwork(sections, peers, ports);
+  const { blocks } = traceTraffic(readHostNetwork(sections), peers, ports);
   const needed = ['addresses', 'nftables', 'iptables', 'sockets'];
   if (!blocks || needed.some((name) => sections.get(name)?.code !== 0))
     throw new Failure('could-not', `Could not read the firewall of ${host.node}`, {

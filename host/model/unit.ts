@@ -1,14 +1,53 @@
-// Reads the facts of a service from what systemd says about it. Nothing here has a side effect.
+// The service's unit and its process, as shell/unit.sh prints them. The functions are pure.
+import type { Limit } from './directives.ts';
+import { maskLikelySecrets } from './mask.ts';
+import { linesOf, type Sections } from './sections.ts';
 
-import type { Directive, Service, Start } from '../findings/facts.ts';
-import type { Limit } from '../model/directives.ts';
-import { maskLikelySecrets } from '../model/mask.ts';
-import { linesOf, type Sections } from '../model/sections.ts';
-import { type LogFormat, readExits } from './read-journal.ts';
+/** What `systemctl show` prints, such as `ActiveState`. A host without systemd has none. */
+export type Properties = Readonly<Record<string, string>>;
 
-type Properties = Readonly<Record<string, string>>;
+/** Null always means "not known", never "fine". Bundles store this shape, so a field is never renamed. */
+export type Unit = {
+  /** A service is `failing` if it has ended with an error. It may be waiting for its next start. */
+  readonly state: 'running' | 'failing' | 'stopped' | 'masked' | 'missing';
+  readonly startsAtBoot: boolean | null;
+  /** Its definition on disk is not the one in effect. */
+  readonly outdated: boolean;
+  readonly user: string | null;
+  readonly pid: number | null;
+  readonly frozen: boolean;
+  readonly upMs: number | null;
+  /** A limit that the service does not have is null. */
+  readonly limits: Readonly<Record<Limit, number | null>>;
+  /** Files that change the shipped definition. */
+  readonly overrides: readonly string[];
+  /** Later ones override earlier ones. */
+  readonly directives?: readonly Directive[];
+  /** The limits that the running process is at. */
+  readonly reached?: readonly Limit[];
+  readonly start?: Start;
+};
 
-const states: Readonly<Record<string, Service['state']>> = {
+/** What stands between systemd and a start of the service. */
+type Start = {
+  /** It is inactive, and has not run since its host booted. */
+  readonly hasNeverRun: boolean;
+  /** The jobs that are under way while its own start waits in the queue. Null if that is not queued. */
+  readonly queuedBehind: readonly string[] | null;
+  /** Its last start was left out because of a `Condition…=` of its unit. */
+  readonly isSkipped: boolean;
+  /** The units that wait for each other at boot, with its own among them. */
+  readonly cycle: readonly string[];
+};
+
+/** `line` is null if it may hold a secret, or continues on the next. */
+export type Directive = {
+  readonly file: string;
+  readonly name: string;
+  readonly line: string | null;
+};
+
+const states: Readonly<Record<string, Unit['state']>> = {
   active: 'running',
   reloading: 'running',
   activating: 'running',
@@ -31,23 +70,21 @@ const mostFilesShare = 0.9;
 /** A process is at its quota if it is throttled in more than this share of the periods. */
 const mostThrottledShare = 0.1;
 
-/** Returns the properties that `systemctl show` printed, or null on a host without systemd. */
-export function readProperties(sections: Sections): Properties | null {
+export function readProperties(sections: Sections): Properties {
   const pairs = linesOf(sections, 'unit').map((line) => /^(\w+)=(.*)$/.exec(line)?.slice(1) ?? []);
   const unit: Properties = Object.fromEntries(pairs);
-  return unit['LoadState'] === undefined ? null : unit;
+  return unit['LoadState'] === undefined ? {} : unit;
 }
 
-/** Returns null if the host does not even say whether the service is active. `now` is the host's time. */
-export function readService(sections: Sections, now: number, format: LogFormat): Service | null {
-  const unit = readProperties(sections) ?? {};
+/** Returns null if the host does not even say whether the service is active. */
+export function readUnit(sections: Sections): Unit | null {
+  const unit = readProperties(sections);
   const state = readState(unit, sections.get('active')?.lines[0]);
   if (state === undefined) return null;
   const [stat = '', uptime = ''] = linesOf(sections, 'process');
   const [, status = '', startTicks] = processLine.exec(stat) ?? [];
   const seconds = Math.floor(Number.parseFloat(uptime) - Number(startTicks) / ticksPerSecond);
   const limits = readLimits(unit);
-  const failures = (readNumber(unit, 'NRestarts') ?? 0) + (state === 'failing' ? 1 : 0);
   return {
     state,
     startsAtBoot: readStartsAtBoot(unit, sections),
@@ -57,7 +94,6 @@ export function readService(sections: Sections, now: number, format: LogFormat):
     // A process that a signal or a debugger has stopped is in the state T or t.
     frozen: /^[Tt]/.test(status) || unit['FreezerState'] === 'frozen',
     upMs: Number.isNaN(seconds) ? null : Math.max(seconds, 0) * 1_000,
-    exits: failures === 0 ? [] : readExits(sections, now, format).slice(-failures),
     limits,
     directives: readDirectives(sections),
     reached: readReachedLimits(sections, limits.openFiles),
@@ -99,7 +135,7 @@ function findCycle(lines: readonly string[], id: string): readonly string[] {
 }
 
 /** Returns the state of the service. One that waits for its next automatic restart counts as failing. */
-function readState(unit: Properties, active: string | undefined): Service['state'] | undefined {
+function readState(unit: Properties, active: string | undefined): Unit['state'] | undefined {
   if (unit['LoadState'] === 'masked') return 'masked';
   if (unit['LoadState'] === 'not-found') return 'missing';
   if (unit['SubState']?.includes('auto-restart')) return 'failing';
@@ -108,11 +144,11 @@ function readState(unit: Properties, active: string | undefined): Service['state
 }
 
 /** Returns null for a property that is missing, or that is `infinity`. */
-function readNumber(unit: Properties, name: string): number | null {
+export function readNumber(unit: Properties, name: string): number | null {
   return /^\d+$/.test(unit[name] ?? '') ? Number(unit[name]) : null;
 }
 
-function readLimits(unit: Properties): Service['limits'] {
+function readLimits(unit: Properties): Unit['limits'] {
   const memory = ['MemoryMax', 'MemoryHigh'].flatMap((name) => readNumber(unit, name) ?? []);
   const [, quota, quotaUnit] = cpuQuota.exec(unit['CPUQuotaPerSecUSec'] ?? '') ?? [];
   const perSecond = quotaUnit === 'ms' ? 1_000 : 1;

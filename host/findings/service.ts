@@ -1,8 +1,9 @@
-// From the journal to a service's log and its failures. The functions are pure.
-
-import type { Exit } from '../findings/facts.ts';
+// A host's service as the findings see it: its unit with its failures, and its log without secrets. The functions are pure.
+import type { HostBasics } from '../model/host.ts';
+import type { LogLine } from '../model/journal.ts';
 import { maskLikelySecrets } from '../model/mask.ts';
-import { linesOf, type Sections } from '../model/sections.ts';
+import { readNumber } from '../model/unit.ts';
+import type { Exit, Service } from './facts.ts';
 
 export type LogFormat = {
   /** Without `.service`. */
@@ -11,23 +12,31 @@ export type LogFormat = {
   readonly findError: (text: string) => string | undefined;
 };
 
+/** A line of the journal as it was written, with its time in Unix milliseconds. */
 type Entry = { readonly at: number; readonly text: string };
 
 /** The last words of a process may reach the journal this long after the news of its end. */
 const lateWordsMs = 500;
 const longestError = 400;
 
-function readEntries(sections: Sections, name: string): readonly Entry[] {
-  return linesOf(sections, name).flatMap((line) => {
-    const [, seconds, text = ''] = /^(\d+\.\d+) [^:]+: (.*)$/.exec(line) ?? [];
-    return seconds === undefined ? [] : [{ at: Number(seconds) * 1_000, text }];
-  });
+const toEntry = ({ at, indent = '', text }: LogLine): Entry => ({
+  at: at * 1_000,
+  text: indent + text,
+});
+
+/** Returns null if the host has not said what time it is, or whether the service is active. */
+export function viewService(host: HostBasics, format: LogFormat): Service | null {
+  const { clock, unit, properties } = host;
+  if (clock === undefined || unit === null) return null;
+  const failures = (readNumber(properties, 'NRestarts') ?? 0) + (unit.state === 'failing' ? 1 : 0);
+  const exits = failures === 0 ? [] : listExits(host, clock.now, format).slice(-failures);
+  return { ...unit, exits };
 }
 
 /** Returns the failures, oldest first. `now` is the host's time. */
-export function readExits(sections: Sections, now: number, format: LogFormat): readonly Exit[] {
-  const events = readEntries(sections, 'exits');
-  const log = readEntries(sections, 'log');
+function listExits(host: HostBasics, now: number, format: LogFormat): readonly Exit[] {
+  const events = host.failureLog.map(toEntry);
+  const log = host.log.map(toEntry);
   return events.flatMap(({ at, text }, index) => {
     const result = /Failed with result '(.+)'/.exec(text)?.[1];
     if (result === undefined) return [];
@@ -79,8 +88,9 @@ function findSetupError(text: string, unit: string): string | undefined {
 }
 
 /** Returns the log without the lines of the configuration that a syntax error quotes. */
-export function readLog(sections: Sections): readonly string[] {
-  return readEntries(sections, 'log')
+export function viewLog({ log }: HostBasics): readonly string[] {
+  return log
+    .map(toEntry)
     .filter(({ text }) => !/^\s*\d+: /.test(text))
     .map(({ at, text }) => `${new Date(at).toISOString()} ${maskLikelySecrets(text)}`);
 }

@@ -1,34 +1,37 @@
-// From the output of the commands of a plan to all that the findings need of a host. The functions are pure.
+// Joins a host with its answers to the commands of a plan, as the findings about any service need them. The functions are pure.
 import { X509Certificate } from 'node:crypto';
+import type { ServiceView } from '../findings/any-service.ts';
 import {
   type CertificateUse,
   coversName,
   formatCertificateCommand,
 } from '../findings/certificates.ts';
-import type { ExaminedHost } from '../findings/diagnose.ts';
 import type { Network, Service } from '../findings/facts.ts';
 import { formatCommand } from '../findings/format.ts';
+import { viewLog, viewService } from '../findings/service.ts';
 import type { DataFolder } from '../findings/storage.ts';
 import type { Unrunnable } from '../findings/unit.ts';
 import { quoteWords } from '../model/change.ts';
+import type { Host } from '../model/host.ts';
 import { maskLine } from '../model/mask.ts';
 import { linesOf, type Sections } from '../model/sections.ts';
+import type { Storage } from '../model/storage.ts';
 import type { HostPlan } from './plan.ts';
-import { readLog } from './read-journal.ts';
 import { readNetwork } from './read-network.ts';
 import { readCertificate, readDenied, readRevocationEnd, readVolume } from './read-storage.ts';
-import { readProperties, readService } from './read-unit.ts';
-import { readClock, type Transcript } from './transcript.ts';
 
 // For example `nginx: [emerg] bind() failed`, `FATAL:  lock file exists` or `{"level":"fatal",…}`.
 const errorWords = /\b(emerg|alert|crit|critical|fatal|panic|error)\b/i;
 const systemdPid = 1;
 
-/** Returns undefined if the host has not said what state the service is in. */
-export function readHost(plan: HostPlan, transcript: Transcript): ExaminedHost | undefined {
-  const { sections } = transcript;
-  const clock = readClock(transcript);
-  const service = clock && readAnyService(plan.unit, sections, clock.now);
+/** `answers` are those to the plan's commands. Returns undefined if the host has not said what state the service is in. */
+export function viewHost(
+  plan: HostPlan,
+  examined: Host,
+  answers: Sections,
+): ServiceView | undefined {
+  const { clock, storage } = examined;
+  const service = viewAnyService(plan.unit, examined);
   if (!clock || !service) return undefined;
   const host = { id: plan.host, login: quoteWords('ssh', plan.host) };
   const isRunning = service.state === 'running';
@@ -38,11 +41,11 @@ export function readHost(plan: HostPlan, transcript: Transcript): ExaminedHost |
     ...host,
     traits: { unit: plan.unit },
     service,
-    log: readLog(sections).map((line) => maskLine(line)),
+    log: viewLog(examined).map((line) => maskLine(line)),
     responds,
     isServing: responds,
     clock: { offset: clock.offset, command: formatCommand(host, 'date', '-u') },
-    network: readOwnNetwork(plan, sections),
+    network: readOwnNetwork(plan, examined, answers),
     ports: plan.ports,
     accepts: isRunning && !service.frozen,
     address: plan.address,
@@ -51,30 +54,30 @@ export function readHost(plan: HostPlan, transcript: Transcript): ExaminedHost |
     isMissed: false,
     isCutOff: !responds,
     hasProfile: plan.hasProfile,
-    folders: readFolders(plan, sections),
-    certificates: readCertificates(plan, sections, host),
+    folders: readFolders(plan, storage, answers),
+    certificates: readCertificates(plan, answers, host),
     revocationLists: plan.certificates.flatMap((path, index) => {
-      const until = readRevocationEnd(linesOf(sections, `certificate:${index}`).join('\n'));
+      const until = readRevocationEnd(linesOf(answers, `certificate:${index}`).join('\n'));
       return until === undefined ? [] : [{ path, until }];
     }),
-    unrunnable: readUnrunnable(plan, sections, host),
+    unrunnable: readUnrunnable(plan, answers, host),
   };
 }
 
-function readAnyService(unit: string, sections: Sections, now: number): Service | null {
+function viewAnyService(unit: string, host: Host): Service | null {
   const findError = (text: string) =>
     errorWords.test(text) && !text.startsWith(`${unit}.service: `) ? maskLine(text) : undefined;
-  const service = readService(sections, now, { unit, findError });
+  const service = viewService(host, { unit, findError });
   if (service?.startsAtBoot !== false) return service;
   // A generator may enable it anew at each boot, as for PostgreSQL, or a socket or another unit may start it.
-  const properties = readProperties(sections) ?? {};
+  const { properties } = host;
   const hasStarter = ['WantedBy', 'RequiredBy', 'TriggeredBy'].some((name) => properties[name]);
   const isLeftOut = properties['UnitFileState'] === 'disabled' && !hasStarter;
   return isLeftOut ? service : { ...service, startsAtBoot: null };
 }
 
-function readOwnNetwork({ peers, address }: HostPlan, sections: Sections): Network {
-  const network = readNetwork(sections, peers, { address });
+function readOwnNetwork({ peers, address }: HostPlan, host: Host, answers: Sections): Network {
+  const network = readNetwork(host.network, answers, peers, { address });
   // systemd holds the sockets by which it starts the service.
   const listeners = network.listeners.map((one) => ({
     ...one,
@@ -83,11 +86,15 @@ function readOwnNetwork({ peers, address }: HostPlan, sections: Sections): Netwo
   return { ...network, listeners };
 }
 
-function readFolders({ folders }: HostPlan, sections: Sections): readonly DataFolder[] {
+function readFolders(
+  { folders }: HostPlan,
+  storage: Storage,
+  answers: Sections,
+): readonly DataFolder[] {
   return folders.map(({ path, isWritten }, index) => {
-    const volume = readVolume(sections, `:${index}`);
+    const volume = readVolume(storage, answers, `:${index}`);
     // Every volume has a lost+found that only root may read, and a link has all permissions even if it leads nowhere.
-    const denied = readDenied(sections, `:${index}`).filter(
+    const denied = readDenied(answers, `:${index}`).filter(
       (entry) => !entry.path.endsWith('/lost+found') && entry.mode !== '777',
     );
     return { path, denied, volume: volume?.readOnly && !isWritten ? null : volume };
@@ -96,11 +103,11 @@ function readFolders({ folders }: HostPlan, sections: Sections): readonly DataFo
 
 function readCertificates(
   plan: HostPlan,
-  sections: Sections,
+  answers: Sections,
   host: { readonly login: string },
 ): readonly CertificateUse[] {
   const found = plan.certificates.flatMap((path, index) => {
-    const certificate = readCertificate(linesOf(sections, `certificate:${index}`).join('\n'));
+    const certificate = readCertificate(linesOf(answers, `certificate:${index}`).join('\n'));
     return certificate === null ? [] : [{ path, certificate }];
   });
   // The settings do not say which certificate is served, so a name is missed only if none has it.
@@ -118,10 +125,10 @@ function readCertificates(
 
 function readUnrunnable(
   { program: path }: HostPlan,
-  sections: Sections,
+  answers: Sections,
   host: { readonly login: string },
 ): Unrunnable | undefined {
-  const [failure] = linesOf(sections, 'program');
+  const [failure] = linesOf(answers, 'program');
   if (path === undefined || failure === undefined) return undefined;
   return { path, failure, command: formatCommand(host, 'sudo', 'namei', '-l', path) };
 }
