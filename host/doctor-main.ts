@@ -2,7 +2,7 @@
 import { Command, Option } from 'commander';
 import packageFile from '../package.json' with { type: 'json' };
 import { addHosts, parseUnit } from './commands/arguments.ts';
-import { examineHosts, examineService, joinVerdicts } from './commands/doctor.ts';
+import { examineHosts, examineService, joinReports } from './commands/doctor.ts';
 import { launch, showProgress } from './commands/launch.ts';
 import {
   formatMeasured,
@@ -14,10 +14,10 @@ import { examineOtherUnit, isOtherKind } from './commands/other-unit.ts';
 import { chooseOverviewCode, formatOverview, formatOverviewJson } from './commands/overview.ts';
 import {
   chooseExitCode,
-  formatVerdict,
-  formatVerdictJson,
-  type Verdict,
-} from './commands/verdict.ts';
+  formatServiceReport,
+  formatServiceReportJson,
+  type ServiceReport,
+} from './commands/service-report.ts';
 import type { Measure } from './evidence/gauges.ts';
 import { createSsh } from './shell/ssh.ts';
 
@@ -65,27 +65,27 @@ async function printMeasured(
   process.exitCode = all.every(({ gauge }) => gauge.level === 'enough') ? 0 : 1;
 }
 
-function examineUnit(name: string, hosts: readonly string[]): Promise<readonly Verdict[]> {
+function examineUnit(name: string, hosts: readonly string[]): Promise<readonly ServiceReport[]> {
   const run = createSsh();
   if (isOtherKind(name)) return examineOtherUnit(name, hosts, run, showProgress);
   return examineService({ hosts, unit: name.replace(/\.service$/, ''), run }, showProgress);
 }
 
-async function printVerdict(hosts: readonly string[], options: Options): Promise<void> {
+async function printReport(hosts: readonly string[], options: Options): Promise<void> {
   if (options.measure) return printMeasured(hosts, options.measure, options);
   if (options.unit === undefined) return printOverview(hosts, options);
   const all = await examineUnit(options.unit, hosts).finally(() => showProgress(''));
   // The last line must not be an all-clear while another instance has a finding, or was not measured.
-  const verdicts = all.toSorted(
+  const reports = all.toSorted(
     (left, right) =>
       left.findings.length - right.findings.length ||
       left.unmeasured.length - right.unmeasured.length,
   );
   const text = options.json
-    ? JSON.stringify(formatVerdictJson(joinVerdicts(verdicts)))
-    : verdicts.map((verdict) => formatVerdict(verdict, options.all === true)).join('\n\n');
+    ? JSON.stringify(formatServiceReportJson(joinReports(reports)))
+    : reports.map((report) => formatServiceReport(report, options.all === true)).join('\n\n');
   process.stdout.write(`${text}\n`);
-  process.exitCode = chooseExitCode(joinVerdicts(verdicts));
+  process.exitCode = chooseExitCode(joinReports(reports));
 }
 
 launch(
@@ -112,5 +112,5 @@ launch(
     .version(packageFile.version, '--version', 'print the version')
     .addHelpText('after', help)
     .exitOverride()
-    .action(printVerdict),
+    .action(printReport),
 );

@@ -42,15 +42,14 @@ export {
   unsetKey,
 } from './edit/toml.ts';
 export { type HostFile, type Login, readFile, replaceFile } from './edit/transfer.ts';
-export {
-  findHostPremise,
-  outsideTheHosts,
-  type Premise,
-  weighFindings,
-} from './evidence/doubts.ts';
-export { type Evidence, gatherEvidence } from './evidence/evidence.ts';
+export type { Evidence } from './evidence/evidence.ts';
 export { type Lead, rankLeads, strengths } from './evidence/lead.ts';
-export { isDueAgain, reportRelapse } from './evidence/relapse.ts';
+export {
+  type FixPrecondition,
+  findHostPrecondition,
+  outsideTheHosts,
+} from './evidence/preconditions.ts';
+export { isDueAgain } from './evidence/relapse.ts';
 export {
   describeBestLead,
   formatEvidence,
@@ -58,6 +57,7 @@ export {
   quoteMark,
   screenLines,
 } from './evidence/screen.ts';
+export { type EvidenceRules, type Weighed, weighFindings } from './evidence/weigh.ts';
 export { joinNames } from './evidence/words.ts';
 export {
   certificateFields,

@@ -9,7 +9,7 @@ import type { Fleet } from '../shell/call.ts';
 import type { Run } from '../shell/ssh.ts';
 import { requireKnownUnit } from './list.ts';
 import { noUnit, type Overview, reachOverview } from './overview.ts';
-import { reachVerdict, type Verdict } from './verdict.ts';
+import { reportService, type ServiceReport } from './service-report.ts';
 
 /** It is told what is known so far, and what the examination is waiting for. */
 export type Progress = (line: string) => void;
@@ -17,8 +17,11 @@ export type Progress = (line: string) => void;
 /** A host that has not answered by then cannot say what its unit stands for. */
 const basicsMs = 7_000;
 
-/** Resolves to one verdict, or for a wrapper to that of each of its instances. */
-export async function examineService(fleet: Fleet, say: Progress): Promise<readonly Verdict[]> {
+/** Resolves to one report, or for a wrapper to that of each of its instances. */
+export async function examineService(
+  fleet: Fleet,
+  say: Progress,
+): Promise<readonly ServiceReport[]> {
   const { unit, hosts } = fleet;
   const begin = (part: Fleet) => part.hosts.map((host) => beginExamination(part, host, 'whole'));
   const examinations = begin(fleet);
@@ -38,7 +41,7 @@ export async function examineService(fleet: Fleet, say: Progress): Promise<reado
   // Whoever has installed a recorder for the wrapper has given it a health check, which counts.
   const uncovered = hosts.filter((host) => !instances.some((one) => one.hosts.includes(host)));
   const countsItself = own.isRecorded || uncovered.length > 0;
-  return [...(countsItself ? [own] : []), ...parts].map(({ verdict }) => verdict);
+  return [...(countsItself ? [own] : []), ...parts].map(({ report }) => report);
 }
 
 async function awaitBasics(
@@ -70,15 +73,15 @@ async function judgeService(fleet: Fleet, examinations: readonly Examination[]) 
   requireKnownUnit(unit, results.examined);
   const found = await examineUnit(fleet, results.examined);
   return {
-    verdict: reachVerdict({ unit, hosts, ...results, ...found }),
+    report: reportService({ unit, hosts, ...results, ...found }),
     isRecorded: results.examined.some(({ records }) => records.length > 0),
   };
 }
 
 /** A program reads the instances of a wrapper as one service. */
-export function joinVerdicts(all: readonly Verdict[]): Verdict {
+export function joinReports(all: readonly ServiceReport[]): ServiceReport {
   const [first] = all;
-  if (first === undefined) throw new Error('An examination has at least one verdict');
+  if (first === undefined) throw new Error('An examination has at least one report');
   return {
     ...first,
     hosts: [...new Set(all.flatMap(({ hosts }) => hosts))],

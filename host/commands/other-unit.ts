@@ -11,7 +11,7 @@ import { readProperties } from '../model/unit.ts';
 import { sectionScript } from '../shell/script.ts';
 import type { Run } from '../shell/ssh.ts';
 import { examineService, type Progress, requireAnswer } from './doctor.ts';
-import { reportUnreached, type Verdict } from './verdict.ts';
+import { reportUnreached, type ServiceReport } from './service-report.ts';
 
 const limitSeconds = 10;
 
@@ -24,7 +24,7 @@ export async function examineOtherUnit(
   hosts: readonly string[],
   run: Run,
   say: Progress,
-): Promise<readonly Verdict[]> {
+): Promise<readonly ServiceReport[]> {
   const commands = {
     unit: quoteWords('systemctl', 'show', name, '-p', 'LoadState,ActiveState,Result,Triggers'),
     log: quoteWords('journalctl', '-q', '-u', name, '-p', 'warning', '-n', '3', '-o', 'cat'),
@@ -58,7 +58,10 @@ function listStarted(answers: ReadonlyMap<string, Sections>) {
 }
 
 /** `answers` has what each host has printed. Throws if none has answered, or none has the unit. */
-export function judgeOtherUnit(name: string, answers: ReadonlyMap<string, Sections>): Verdict {
+export function judgeOtherUnit(
+  name: string,
+  answers: ReadonlyMap<string, Sections>,
+): ServiceReport {
   const hosts = [...answers.keys()];
   const failures = [...answers]
     .filter(([, sections]) => readProperties(sections)['LoadState'] === undefined)

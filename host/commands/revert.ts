@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { canRevert } from '../compare/rank.ts';
 import { formatObject, showChange } from '../compare/show.ts';
 import { listKeys, type TracedChange } from '../compare/trace.ts';
-import { actsAtOnce, type Plan, quoteWords, reverseDiff } from '../model/change.ts';
+import { actsAtOnce, quoteWords, type RevertPlan, reverseDiff } from '../model/change.ts';
 import { ChangesError } from '../model/error.ts';
 import type { Host } from '../model/host.ts';
 import { quoteBytes, shieldQuote } from '../model/mask.ts';
@@ -25,7 +25,7 @@ export function requireId(id: string): void {
 }
 
 /** Returns the plan of a change, or throws the reason why it must stay. */
-function requirePlan(change: TracedChange): Plan {
+function requirePlan(change: TracedChange): RevertPlan {
   if ('steps' in change.remedy && canRevert(change)) return change.remedy;
   const shown = showChange({ findings: [change], evidence: [] });
   const { object, objection, owner, who, command } = shown;
@@ -66,7 +66,7 @@ function isDown(examined: readonly Host[], host: string): boolean {
 /** Writes the call that makes the revert on the host, which keeps a description beside the undo for its history. */
 function writeRevertCall(
   change: TracedChange,
-  { steps, needsRestart }: Plan,
+  { steps, needsRestart }: RevertPlan,
   receipt: string,
 ): string {
   const about = [formatObject(change), formatRestart(needsRestart), ...listKeys(change)].join('\t');

@@ -1,5 +1,5 @@
 // How closely edits of the service's own settings are tied to it, and how its errors would point at them.
-import { mentions, ties, type Verdict } from '../model/change.ts';
+import { mentions, type Rating, ties } from '../model/change.ts';
 import { findFamily, isReadVariable, parseLimit } from '../model/directives.ts';
 import { readProperty } from '../model/snapshot.ts';
 import { type Context, isBelow } from './context.ts';
@@ -8,7 +8,7 @@ import { findPaths, reasons } from './guards.ts';
 import type { Edit } from './statements.ts';
 
 /** `guard` says why the edits must stay, whatever their names are. */
-type EditVerdict = Verdict & { readonly guard?: string | undefined };
+type EditRating = Rating & { readonly guard?: string | undefined };
 
 /** A limit of at least this share of the host's memory or tasks seldom hurts. */
 const amplePercent = 10;
@@ -57,7 +57,7 @@ function findDirectiveTie(context: Context, name: string, group: EditGroup): num
 }
 
 /** Judges edits of a systemd directive. A limit that was raised can hardly be the cause of trouble. */
-function judgeDirective(context: Context, group: EditGroup): EditVerdict {
+function judgeDirective(context: Context, group: EditGroup): EditRating {
   const name = group[0].name.replace(/^Default/, '');
   const family = findFamily(name);
   const isLoosened = findLowestLimit(group, 'added') >= findLowestLimit(group, 'removed');
@@ -97,7 +97,7 @@ function nameOption(variable: string): string {
 }
 
 /** Judges edits of the service's own settings. A variable only counts if something is known to read it. */
-function judgeSetting({ unit, settings, now }: Context, group: EditGroup): EditVerdict {
+function judgeSetting({ unit, settings, now }: Context, group: EditGroup): EditRating {
   const variables = group.flatMap(listVariables);
   const isExpanded = (name: string) => new RegExp(`\\$\\{?${name}\\b`).test(settings);
   const isRead =
@@ -112,6 +112,6 @@ function judgeSetting({ unit, settings, now }: Context, group: EditGroup): EditV
   return { tie, why: 'read by the service', clues, isReadAtStart };
 }
 
-export function judgeEdits(context: Context, group: EditGroup): EditVerdict {
+export function judgeEdits(context: Context, group: EditGroup): EditRating {
   return isDirective(group[0]) ? judgeDirective(context, group) : judgeSetting(context, group);
 }

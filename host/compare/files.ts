@@ -7,8 +7,8 @@ import {
   planSwap,
   planWrite,
   quoteWords,
+  type Rating,
   ties,
-  type Verdict,
 } from '../model/change.ts';
 import type { FileEntry } from '../model/snapshot.ts';
 import { type Context, isBelow, listCodeLines } from './context.ts';
@@ -77,12 +77,12 @@ function compareLink(context: Context, pair: Pair): Change {
 function describeWhole(
   context: Context,
   pair: Pair,
-  verdict: Verdict,
+  rating: Rating,
   remedy: Change['remedy'],
 ): Change {
   const { path } = pair;
   return {
-    ...verdict,
+    ...rating,
     subject: classifyPath(context, path),
     object: path,
     path,
@@ -101,9 +101,9 @@ function compareSecret(context: Context, pair: Pair): Change {
   // Keys come and go while all is well.
   const tie = context.isHealthy ? ties.possible : ties.applied;
   const isUsed = context.used.includes(pair.path);
-  const verdict = isUsed ? { tie, why: usedByService } : { tie: ties.none };
+  const rating = isUsed ? { tie, why: usedByService } : { tie: ties.none };
   const remedy = { reason: reasons.secret, command: writeListCommand(pair.path) };
-  return describeWhole(context, pair, verdict, remedy);
+  return describeWhole(context, pair, rating, remedy);
 }
 
 /** Returns whether only comments differ. The first line of a script looks like one, but selects its interpreter. */
@@ -121,14 +121,14 @@ function compareWhole(context: Context, pair: Pair): readonly Change[] {
   if (isSecretFile(context, path)) return [compareSecret(context, pair)];
   if (differsOnlyInComments(pair)) return [];
   const isProgram = isInRelease(context, path);
-  const verdict = { tie: ties.likely, why: usedByService, isReadAtStart: isProgram };
+  const rating = { tie: ties.likely, why: usedByService, isReadAtStart: isProgram };
   // A release's scripts are small enough to be recorded, so a broken one can be written back.
   if (old?.text && isProgram && !context.isHealthy) {
     const steps = [planWrite(path, file, old, old.text)];
-    return [describeWhole(context, pair, verdict, { steps, needsRestart: true })];
+    return [describeWhole(context, pair, rating, { steps, needsRestart: true })];
   }
   const reason = isProgram ? 'the release must be installed again' : 'no copy of it is kept';
-  return [describeWhole(context, pair, verdict, { reason, command: writeListCommand(path) })];
+  return [describeWhole(context, pair, rating, { reason, command: writeListCommand(path) })];
 }
 
 /** Compares one of the service's own files setting by setting, or as a whole if its text was not recorded. */

@@ -1,12 +1,5 @@
 // Changes in the files of other programs, and how their lines bear on the service.
-import {
-  type Change,
-  formatDiff,
-  mentions,
-  subtract,
-  ties,
-  type Verdict,
-} from '../model/change.ts';
+import { type Change, formatDiff, mentions, type Rating, subtract, ties } from '../model/change.ts';
 import { maskForeignLine } from '../model/mask.ts';
 import { type Context, isBelow, listCodeLines } from './context.ts';
 import { describePair, type Pair } from './file-pair.ts';
@@ -26,7 +19,7 @@ const mostLines = 20;
 const longestLine = 500;
 
 /** Judges how a job or another service bears on this one, by its lines and the scripts that they call. */
-export function judgeForeignLines(context: Context, lines: readonly string[]): Verdict {
+export function judgeForeignLines(context: Context, lines: readonly string[]): Rating {
   const { unit, ports, data, now, used } = context;
   const scripts = subtract(lines.flatMap(findPaths), used).flatMap((path) =>
     listCodeLines(now.files.get(path)?.text),
@@ -48,12 +41,12 @@ export function judgeForeignLines(context: Context, lines: readonly string[]): V
 
 const isJob = (path: string): boolean => path.includes('/cron');
 
-function judgeForeignFile(context: Context, path: string, added: readonly string[]): Verdict {
+function judgeForeignFile(context: Context, path: string, added: readonly string[]): Rating {
   if (context.used.includes(path) || commonFiles.includes(path))
     return { tie: ties.applied, why: 'used by the service' };
-  const verdict = judgeForeignLines(context, added);
+  const rating = judgeForeignLines(context, added);
   // Only a job is sure to run. A script or a unit may just lie there.
-  return isJob(path) ? verdict : { ...verdict, tie: Math.min(verdict.tie, ties.possible) };
+  return isJob(path) ? rating : { ...rating, tie: Math.min(rating.tie, ties.possible) };
 }
 
 /** Returns whether the file could be one service's settings, and not a job, a unit, or a file of the whole host. */

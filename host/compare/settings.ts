@@ -141,11 +141,11 @@ function planRevert(context: Context, edited: EditedFile, group: EditGroup): Cha
 
 function describeGroup(context: Context, edited: EditedFile, group: EditGroup): Change {
   const { path } = edited;
-  const { guard, clues = [], ...verdict } = judgeEdits(context, group);
+  const { guard, clues = [], ...rating } = judgeEdits(context, group);
   const keys = [...new Set(group.map(nameEdit))];
   const added = group.filter(({ edit }) => edit === 'added');
   return {
-    ...verdict,
+    ...rating,
     subject: classifyPath(context, path),
     object: path,
     path,

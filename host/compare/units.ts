@@ -4,10 +4,10 @@ import {
   mentions,
   planSwap,
   quoteWords,
+  type Rating,
   type Step,
   subtract,
   ties,
-  type Verdict,
 } from '../model/change.ts';
 import { listFacts, readProperty, type Snapshot } from '../model/snapshot.ts';
 import { type Context, diffFacts, listCodeLines, splitWords } from './context.ts';
@@ -84,12 +84,12 @@ export function compareOwnUnit(context: Context): readonly Change[] {
 }
 
 /** Ties a new unit to the service by what its files say, or by what it uses up. */
-function judgeStartedUnit(context: Context, unit: string, files: readonly string[]): Verdict {
+function judgeStartedUnit(context: Context, unit: string, files: readonly string[]): Rating {
   const lines = files.flatMap((path) => listCodeLines(context.now.files.get(path)?.text));
-  const verdict = judgeForeignLines(context, lines);
-  if (verdict.tie < ties.applied && listFacts(context.now, 'busy').includes(unit))
+  const rating = judgeForeignLines(context, lines);
+  if (rating.tie < ties.applied && listFacts(context.now, 'busy').includes(unit))
     return { tie: ties.applied, why: 'uses much CPU or memory' };
-  return { ...verdict, tie: verdict.tie + runningPoints };
+  return { ...rating, tie: rating.tie + runningPoints };
 }
 
 function describeStartedUnit(context: Context, unit: string): Change {

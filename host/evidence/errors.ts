@@ -30,10 +30,10 @@ export type Message = {
   readonly lines: readonly LogLine[];
   readonly last: LogLine;
   /**
-   * A `fault` says that the service keeps failing. A `mistake` is a client's, and a `doubt` has not come often enough,
+   * A `fault` says that the service keeps failing. A `mistake` is a client's, and an `unclear` one has not come often enough,
    * or not lately enough, to say which it is.
    */
-  readonly kind: 'fault' | 'mistake' | 'doubt';
+  readonly kind: 'fault' | 'mistake' | 'unclear';
 };
 
 /** Older lines are about something else, unless they are a last word. */
@@ -117,9 +117,9 @@ function judge(event: Event, scene: Scene): Message['kind'] | undefined {
   const isRepeated = keepsComing(lines, repeatsMin[isKnown ? 'known' : 'unknown'], scene.now.at);
   if (isMistake(event)) return isRepeated ? 'mistake' : undefined;
   if (isFromStart && isAboutStart(last, scene))
-    return readLevel(last.text) === 'error' ? 'doubt' : undefined;
-  if (isKnown || rateLine(last.text) === 'error') return isRepeated ? 'fault' : 'doubt';
-  return isRepeated ? 'doubt' : undefined;
+    return readLevel(last.text) === 'error' ? 'unclear' : undefined;
+  if (isKnown || rateLine(last.text) === 'error') return isRepeated ? 'fault' : 'unclear';
+  return isRepeated ? 'unclear' : undefined;
 }
 
 /** Many services complain when they start, and then work. */

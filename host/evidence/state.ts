@@ -51,7 +51,7 @@ function judgeState(scene: Scene): Pick<HostState, 'kind' | 'text'> {
   if (
     failures.length > 0 &&
     (!isHealthy || failures.length > 1) &&
-    !(isRunning && wasMended(scene))
+    !(isRunning && wasStartedByHand(scene))
   ) {
     const present = isRunning && isHealthy ? 'is running now, but ' : '';
     return { kind: 'failing', text: `${present}${describeFailures(scene, failures)}` };
@@ -72,7 +72,7 @@ function judgeState(scene: Scene): Pick<HostState, 'kind' | 'text'> {
 }
 
 /** systemd had given up on the service, or would not restart it, so somebody has started it since. */
-function wasMended({ events, now }: Scene): boolean {
+function wasStartedByHand({ events, now }: Scene): boolean {
   const last = events.findLast(({ text }) => /Failed with result|Scheduled restart/.test(text));
   const isSettled = now.at - Number(readProperty(now, 'Started')) > settledSeconds;
   return isSettled && last !== undefined && !last.text.includes('Scheduled restart');

@@ -1,4 +1,4 @@
-// What speaks against a service that runs. Nothing here has measured its clients, so the verdict rests on these signs.
+// What speaks against a service that runs. Nothing here has measured its clients, so the report rests on these signs.
 import { formatDuration, formatSize } from '../findings/format.ts';
 import type { LogLine } from '../model/journal.ts';
 import { quoteText } from '../model/mask.ts';
@@ -90,10 +90,10 @@ function nameLog({ file }: LogLine): string {
 
 const messageStrengths = {
   fault: strengths.fitting,
-  doubt: strengths.possible,
+  unclear: strengths.possible,
   mistake: strengths.faint,
 };
-const messagesMax = { fault: 3, doubt: 2, mistake: 1 };
+const messagesMax = { fault: 3, unclear: 2, mistake: 1 };
 
 /** Errors that give a reason come first, then other errors, and then warnings. */
 function rankMessage({ last }: Message): number {
@@ -102,7 +102,7 @@ function rankMessage({ last }: Message): number {
 }
 
 function quoteMessages(messages: readonly Message[], scene: Scene): readonly Sign[] {
-  return (['fault', 'doubt', 'mistake'] as const).flatMap((kind) =>
+  return (['fault', 'unclear', 'mistake'] as const).flatMap((kind) =>
     messages
       .filter((message) => message.kind === kind)
       .toSorted((left, right) => rankMessage(left) - rankMessage(right))

@@ -3,7 +3,7 @@ import { maskLikelySecrets, quoteText } from '../model/mask.ts';
 
 const halfDaySeconds = 43_200;
 
-/** Returns `03:02`, in UTC, with the date if that could be in doubt. Both times are Unix seconds. */
+/** Returns `03:02`, in UTC, with the date if that could be unclear. Both times are Unix seconds. */
 export function formatClock(at: number, now: number): string {
   const text = new Date(1_000 * at).toISOString();
   const time = text.slice(11, 16);

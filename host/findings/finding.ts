@@ -1,4 +1,4 @@
-// A finding: one cause, the host on which to mend it, and its evidence.
+// A finding: one cause, the host on which to fix it, and its evidence.
 import type { HostCode } from './codes.ts';
 
 /** A finding is `critical` if a host or the fleet does not serve as it should, and a `warning` if it still does. A `notice` is planned work, or a difference without a symptom. */
@@ -43,7 +43,7 @@ const detailsKey = Symbol('details');
 export type Finding<Code extends string = HostCode> = {
   readonly code: Code;
   readonly severity: Severity;
-  /** The host on which to mend it; null for the whole fleet. */
+  /** The host on which to fix it; null for the whole fleet. */
   readonly node: string | null;
   readonly object?: FindingObject;
   /** The smallest edit that should end it. Rows of pages match its wording. */

@@ -1,4 +1,4 @@
-// Links between two hosts, and the end at which a broken one is to be mended.
+// Links between two hosts, and the end at which a broken one is to be fixed.
 import type { Link } from './facts.ts';
 import type { HostView } from './view.ts';
 

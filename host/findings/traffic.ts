@@ -81,9 +81,9 @@ function reportBlocked<Host extends HostView>(
   pairs: readonly Pair<Host>[],
   showProbe: TrafficTerms<Host>['showProbe'],
 ): readonly Finding[] {
-  const [doubt] = pairs.flatMap(listStops);
-  const aboutRules = doubt
-    ? `Cannot tell whether this rule on ${doubt.host.id} stops them: ${describeRule(doubt.block)}`
+  const [possible] = pairs.flatMap(listStops);
+  const aboutRules = possible
+    ? `Cannot tell whether this rule on ${possible.host.id} stops them: ${describeRule(possible.block)}`
     : host.network?.blocks && 'No rule on this host drops these packets';
   return (['udp', 'tcp'] as const).flatMap((protocol) => {
     const first = pairs.find((pair) => loses(pair, protocol));

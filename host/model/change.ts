@@ -11,7 +11,7 @@ export type Step = {
   readonly isInternal?: true;
 };
 
-export type Plan = {
+export type RevertPlan = {
   readonly steps: readonly Step[];
   readonly needsRestart: boolean;
   /** The lines of the diff that the steps reverse exactly. By default they reverse all of it. */
@@ -101,11 +101,11 @@ export type Change = {
   readonly isUnclaimed?: boolean;
   /** Files that are part of it, besides the object. */
   readonly savedIn?: readonly string[];
-  readonly remedy: Plan | Objection;
+  readonly remedy: RevertPlan | Objection;
 };
 
 /** A tie with its reason. */
-export type Verdict = Pick<Change, 'tie' | 'why' | 'clues' | 'isReadAtStart'>;
+export type Rating = Pick<Change, 'tie' | 'why' | 'clues' | 'isReadAtStart'>;
 
 /** These only edit what a program reads. */
 const fileCommand = /^(?:write_file|restore_file|set_link) /;

@@ -9,12 +9,12 @@ export function maskLikelySecrets(text: string): string {
 }
 
 /** Matches a part of a name that may have a secret, as in `smtp_pw` or `webhook_url`, but not `auth_mode`. */
-const doubtfulName =
+const secretName =
   /pass|key|secret|token|credential|bearer|cookie|webhook|licen[sc]e|salt|dsn|auth(?![_-]mode)|(?:pwd?|pin|(?<![a-z])(?:psk|community))(?![a-z])/i;
 
 /** True if a setting or an option of this name may have a secret as its value. */
 export function isSecretName(name: string): boolean {
-  return doubtfulName.test(name);
+  return secretName.test(name);
 }
 
 /** `/etc/db/node.key`, or `-/etc/default/db` in a unit of systemd. */

@@ -1,6 +1,10 @@
 // What the screen of evidence shows for each kind of trouble, and what it leaves out.
 import { describe, expect, test } from 'vitest';
-import { findHostPremise, type Premise, weighFindings } from '../../host/evidence/doubts.ts';
+import {
+  checkPreconditions,
+  type FixPrecondition,
+  findHostPrecondition,
+} from '../../host/evidence/preconditions.ts';
 import { describeBestLead } from '../../host/evidence/screen.ts';
 import { createFinding } from '../../host/findings/finding.ts';
 import { config, gather, type Host, job, logged, now, process, show } from './evidence-hosts.ts';
@@ -171,14 +175,18 @@ describe('trouble that comes and goes', () => {
 });
 
 describe('a finding gets a fix only if it explains the evidence', () => {
-  const weigh = (code: string, hosts: Record<string, Host>, findPremise = findHostPremise) => {
+  const weigh = (
+    code: string,
+    hosts: Record<string, Host>,
+    findPrecondition = findHostPrecondition,
+  ) => {
     const found = createFinding(
       code,
       'critical',
       { id: 'db-a' },
       { evidence: ['seen'], command: 'true' },
     );
-    return weighFindings([found], gather(hosts), findPremise);
+    return checkPreconditions([found], gather(hosts), findPrecondition);
   };
   const listCodes = (...args: Parameters<typeof weigh>) =>
     weigh(...args).findings.map(({ code }) => code);
@@ -226,12 +234,12 @@ describe('a finding gets a fix only if it explains the evidence', () => {
   test('the host that has changed is the suspect, even if most hosts have', () => {
     const secret = '/etc/db/cluster-secret';
     const changed = { before: { [secret]: 'a' }, changed: { [secret]: 'b' }, error: 'it broke' };
-    const premises = (): Premise => ({ mends: ['secret'], blamesOddHost: true });
+    const preconditions = (): FixPrecondition => ({ corrects: ['secret'], blamesOddHost: true });
     expect(
-      listCodes('differs', { 'db-a': {}, 'db-b': changed, 'db-c': changed }, premises),
+      listCodes('differs', { 'db-a': {}, 'db-b': changed, 'db-c': changed }, preconditions),
     ).toEqual(['cause-unknown']);
-    expect(listCodes('differs', { 'db-a': changed, 'db-b': {}, 'db-c': {} }, premises)).toEqual([
-      'differs',
-    ]);
+    expect(
+      listCodes('differs', { 'db-a': changed, 'db-b': {}, 'db-c': {} }, preconditions),
+    ).toEqual(['differs']);
   });
 });

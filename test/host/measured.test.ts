@@ -1,10 +1,10 @@
 // When `runbook-doctor` may give an all-clear, and what it says about a start that systemd does not make.
 import { expect, test } from 'vitest';
-import { chooseExitCode } from '../../host/commands/verdict.ts';
+import { chooseExitCode } from '../../host/commands/service-report.ts';
 import { checkUnit } from '../../host/findings/unit.ts';
 import { readBasics, viewService } from '../../host/index.ts';
+import { answered, judge, judgeAll } from './report-hosts.ts';
 import { transcribe } from './transcripts.ts';
-import { answered, judge, judgeAll } from './verdict-hosts.ts';
 
 test.each([
   [3, 'nothing is known about its clients', []],
@@ -13,8 +13,8 @@ test.each([
   [0, 'a client was just served', [answered(5, '/', 200)]],
   [0, 'its health check has passed', ['health\t0']],
 ])('the exit code is %i if %s', (code, _, activity) => {
-  const { verdict, screen } = judge(...activity);
-  expect(chooseExitCode(verdict)).toBe(code);
+  const { report, screen } = judge(...activity);
+  expect(chooseExitCode(report)).toBe(code);
   expect(screen.includes('No finding')).toBe(code === 0);
 });
 

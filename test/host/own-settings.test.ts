@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { listCalledNames } from '../../host/collect/called-names.ts';
 import { readRevocationEnd } from '../../host/collect/read-storage.ts';
-import { formatVerdict, reachVerdict } from '../../host/commands/verdict.ts';
+import { formatServiceReport, reportService } from '../../host/commands/service-report.ts';
 import { config, inspect, job, now, process } from './evidence-hosts.ts';
-import { clients, filed, inspectRunning, judge, judgeAll, thrice } from './verdict-hosts.ts';
+import { clients, filed, inspectRunning, judge, judgeAll, thrice } from './report-hosts.ts';
 
 const withSettings = (text: string, ...activity: readonly string[]) => ({
   before: { [config]: text },
@@ -40,12 +40,12 @@ test.for([
     const host = withSettings('upstream = stock.example:8080\nother = mail.example:25', ...errors);
     const inspection = inspectRunning('db-a', host);
     expect(listCalledNames(inspection)).toEqual(['stock.example']);
-    const verdict = reachVerdict({
+    const report = reportService({
       ...{ unit: 'db', hosts: ['db-a'], examined: [inspection] },
       ...{ failures: [], findings: [], gaps: [] },
       called: new Map([['db-a', { 'stock.example': [address] }]]),
     });
-    expect(formatVerdict(verdict, false).includes('The best lead is ┆ stock.example')).toBe(
+    expect(formatServiceReport(report, false).includes('The best lead is ┆ stock.example')).toBe(
       hasMoved,
     );
   },
@@ -87,6 +87,6 @@ test.for([
     activity: [error, error, error, process(4711, 'db.service', 'db')],
   });
   const examination = { unit: 'db', hosts: ['db-a'], failures: [], findings: [], gaps: [] };
-  const { findings } = reachVerdict({ ...examination, examined: [inspection] });
+  const { findings } = reportService({ ...examination, examined: [inspection] });
   expect(findings.map(({ code }) => code)).toEqual(codes);
 });

@@ -176,31 +176,31 @@ describe('stock services', { ...needsMachines, tags: 'full', timeout: 120_000 },
       {
         cause: 'a bad value',
         make: "echo 'max_connections = 0' >> /etc/postgresql/15/main/postgresql.conf",
-        mend: "sed -i '$d' /etc/postgresql/15/main/postgresql.conf",
+        fix: "sed -i '$d' /etc/postgresql/15/main/postgresql.conf",
         shown: /Last error ┆ .*max_connections.*┆ \+ max_connections = 0/s,
         next: /^Worth trying: /m,
       },
       {
         cause: 'ALTER SYSTEM with a misspelt library',
         make: `sudo -u postgres psql -c "alter system set shared_preload_libraries = 'pg_stat_statments'"`,
-        mend: `sed -i /statments/d ${data}/postgresql.auto.conf`,
+        fix: `sed -i /statments/d ${data}/postgresql.auto.conf`,
         shown: /Changed +┆ .*postgresql.auto.conf: shared_preload_libraries/,
         next: /^Worth trying: /m,
       },
       {
         cause: 'a data directory with mode 777',
         make: `chmod 777 ${data}`,
-        mend: `chmod 700 ${data}`,
+        fix: `chmod 700 ${data}`,
         shown: /Last error ┆ .*invalid permissions.*┆ \+ postgres:postgres:777/s,
         next: /^Ask the owner: /m,
       },
-    ])('shows $cause', async ({ make, mend, shown, next }) => {
+    ])('shows $cause', async ({ make, fix, shown, next }) => {
       await asRoot('db-1', `${make}; ${restart}`);
       const [screen, list] = [
         await examineDatabase(),
         await operate('runbook-changes list db-1 --unit postgresql@15-main'),
       ];
-      await asRoot('db-1', `${mend}; ${restart}`);
+      await asRoot('db-1', `${fix}; ${restart}`);
       expect(screen).toMatch(shown);
       expect(list).toMatch(next);
     });

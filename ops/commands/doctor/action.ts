@@ -12,10 +12,10 @@ import { connect } from '../../connect/connect.ts';
 import { acceptNotices, readAcceptances } from './accepted.ts';
 import { collect, type Memory } from './collect/collect.ts';
 import { addDisks } from './collect/disks.ts';
-import { describeFirstGlance, listOpeningLines, type Opening } from './evidence/opening.ts';
+import { describeFirstSample, listOpeningLines, type Opening } from './evidence/opening.ts';
 import { examineCluster, type Source } from './examine.ts';
 import type { Facts } from './facts.ts';
-import { takeFirstGlance } from './first-glance.ts';
+import { takeFirstSample } from './first-sample.ts';
 import { inspectCluster } from './inspect.ts';
 import { realClock } from './look.ts';
 import { measureAlert, measureService } from './measure.ts';
@@ -125,9 +125,9 @@ async function printOpening(
   alert: string | undefined,
   progress: Progress,
 ): Promise<Opening | undefined> {
-  const glance = await takeFirstGlance(targets);
-  if (glance === undefined) return undefined;
-  const opening = describeFirstGlance(glance, alert);
+  const sample = await takeFirstSample(targets);
+  if (sample === undefined) return undefined;
+  const opening = describeFirstSample(sample, alert);
   progress.print(listOpeningLines(opening).join('\n'));
   return opening;
 }

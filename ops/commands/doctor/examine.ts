@@ -1,5 +1,5 @@
-// The course of an examination, from the first look to the report. All that it knows comes from a `Source`, which is
-// either a cluster or the facts that were saved from one.
+// Examines a cluster: it adds repeated looks, a measurement of the service and the alert to the steps in host/. All that
+// it knows comes from a `Source`, which is either a cluster or the facts that were saved from one.
 import { type Evidence, weighFindings } from '../../../host/index.ts';
 import type { Look } from '../../checks/condition/look.ts';
 import { listKinds } from '../../checks/condition/measure.ts';
@@ -7,9 +7,8 @@ import type { Symptom } from '../../checks/condition/symptom.ts';
 import { Failure } from '../../cli/failure.ts';
 import { listDenials, reportDenials } from './evidence/access.ts';
 import { findBursts } from './evidence/bursts.ts';
-import { gatherClusterEvidence } from './evidence/leads.ts';
-import { type AlertState, completeGlance, findAlertSymptoms } from './evidence/opening.ts';
-import { findPremise } from './evidence/premises.ts';
+import { createEvidenceRules } from './evidence/leads.ts';
+import { type AlertState, completeSample, findAlertSymptoms } from './evidence/opening.ts';
 import { findRecurring, findUnexplainedLoss } from './evidence/recurring.ts';
 import { reportBlockedWork } from './evidence/state.ts';
 import type { Facts, Unchecked } from './facts.ts';
@@ -20,7 +19,7 @@ import type { Diagnosis, LookOrder, Question } from './next-look.ts';
 import { type DoctorReport, reportOf, withholdAllClear } from './report.ts';
 import {
   addUnexplained,
-  doubtOwnView,
+  distrustOwnView,
   explainAlert,
   listSymptoms,
   type Measurement,
@@ -41,12 +40,12 @@ export type Request = {
   readonly alert?: string | undefined;
 };
 
-export type Examination = Diagnosis & {
+export type ClusterExamination = Diagnosis & {
   readonly report: DoctorReport;
   readonly evidence: Evidence;
   readonly surroundings: Surroundings;
   /** The nodes as their clients find them. */
-  readonly glance: Look;
+  readonly sample: Look;
   readonly alert: AlertState | undefined;
   /** Set if the findings rest on trouble that only the logs show: the time of its last line, in Unix seconds. */
   readonly lastTrouble: number | undefined;
@@ -61,7 +60,7 @@ export async function examineCluster(
   source: Source,
   request: Request,
   say: (line: string) => void,
-): Promise<Examination> {
+): Promise<ClusterExamination> {
   const { clock } = source;
   let examination = await examineOnce(source, request, say);
   const { lastTrouble } = examination;
@@ -82,7 +81,7 @@ async function examineOnce(
   source: Source,
   request: Request,
   say: (line: string) => void,
-): Promise<Examination> {
+): Promise<ClusterExamination> {
   const ask = (facts: Facts): Question => ({
     first: request.first,
     only: request.node === undefined ? undefined : idOf(request.node, facts),
@@ -98,30 +97,27 @@ async function examineOnce(
     ...measured.facts,
     unchecked: [...measured.facts.unchecked, ...listGaps(surroundings)],
   };
-  const glance = completeGlance(facts, surroundings.glance);
+  const sample = completeSample(facts, surroundings.sample);
   const seen = measurement === undefined ? [] : listSymptoms(looked.facts, measurement).unexplained;
   const alert =
     request.alert === undefined
       ? undefined
-      : await judgeAlert(request.alert, { glance, seen }, source, isClear(measured));
-  const weighed = weighFindings(
-    measured.findings,
-    gatherClusterEvidence(facts, surroundings),
-    (found) => findPremise(found, facts),
-  );
+      : await judgeAlert(request.alert, { sample, seen }, source, isClear(measured));
+  const hosts = surroundings.hosts.examined;
+  const weighed = weighFindings(measured.findings, hosts, createEvidenceRules(facts, surroundings));
   const { evidence } = weighed;
   const recurring =
     measurement === undefined
       ? []
       : [
-          ...findRecurring(facts, evidence, surroundings.hosts.examined),
+          ...findRecurring(facts, weighed, hosts),
           ...reportDenials(listDenials(facts, surroundings)),
           ...reportBlockedWork(facts),
           ...findBursts(facts, surroundings, measurement.looks),
         ];
   const findings = addRecurring(weighed.findings, recurring);
   if (alert !== undefined && reportOf(facts, findings, only).ok)
-    findings.push(...explainAlert(alert, facts), ...doubtOwnView(alert, facts, evidence, only));
+    findings.push(...explainAlert(alert, facts), ...distrustOwnView(alert, facts, evidence, only));
   const found = reportOf(facts, findings, only);
   const restsOnLogs = !found.ok && isClear(measured);
   const gaps = [...(measurement?.gaps ?? []), ...(alert?.state === 'unknown' ? alert.gaps : [])];
@@ -130,7 +126,7 @@ async function examineOnce(
     facts,
     findings,
     evidence,
-    glance,
+    sample,
     alert,
     report,
     surroundings,
@@ -160,11 +156,11 @@ function addRecurring(findings: readonly Finding[], recurring: readonly Finding[
 /** `seen`: what the measurement of the service has found. A second measurement could miss a symptom that comes and goes. */
 async function judgeAlert(
   name: string,
-  { glance, seen }: { readonly glance: Look; readonly seen: readonly Symptom[] },
+  { sample, seen }: { readonly sample: Look; readonly seen: readonly Symptom[] },
   source: Source,
   isLastSymptom: boolean,
 ): Promise<AlertState> {
-  const symptoms = findAlertSymptoms(name, glance);
+  const symptoms = findAlertSymptoms(name, sample);
   if (symptoms.length > 0) return { name, state: 'wrong', symptoms, gaps: [] };
   const state = await source.measureAlert(name, isLastSymptom);
   const kinds = listKinds([name]);

@@ -15,8 +15,8 @@ import { nameUnexpectedHosts } from './collect/host-names.ts';
 import type { Facts, NodeFacts } from './facts.ts';
 
 export type Surroundings = {
-  /** The metrics and the recent clients of the nodes that answer. */
-  readonly glance: Look;
+  /** One reading of the metrics and the recent clients of the nodes that answer. */
+  readonly sample: Look;
   /** The settings that an operator can change through the API, as they are in effect. Absent if no node has said. */
   readonly replication?: Readonly<Record<string, string | number>>;
   /** Each host is called by the id of its node. */
@@ -46,7 +46,7 @@ export async function inspectCluster(
   const hosts = examineHosts(facts.nodes, connection, memory);
   // An examination measures only the logins that were there before its basics, so these reads do not count as load.
   const basics = Promise.all(hosts.map(({ examination }) => examination.basics(configMs)));
-  const [glance, replication, transcripts, pods, disks, hostNames] = await Promise.all([
+  const [sample, replication, transcripts, pods, disks, hostNames] = await Promise.all([
     takeLook(targets, () => []),
     askReplication(answering),
     Promise.all(
@@ -57,7 +57,7 @@ export async function inspectCluster(
     nameUnexpectedHosts(facts),
   ]);
   return {
-    glance,
+    sample,
     hosts: readHosts(transcripts),
     transcripts,
     access: facts.nodes.map((node) => findAccess(node, transcripts)),

@@ -17,10 +17,10 @@ export type LookOrder = {
   readonly reason: 'first' | 'cut-off' | 'confirm' | 'wait';
   readonly timeoutMs: number;
   /** Nodes of which nothing is kept from the look before. */
-  readonly doubted: readonly string[];
+  readonly suspects: readonly string[];
 };
 
-export const firstLook: LookOrder = { reason: 'first', timeoutMs: 9_000, doubted: [] };
+export const firstLook: LookOrder = { reason: 'first', timeoutMs: 9_000, suspects: [] };
 
 export type Diagnosis = { readonly facts: Facts; readonly findings: readonly Finding[] };
 
@@ -44,7 +44,7 @@ export function decideNextLook(
   last: DiagnosedLook,
   question: Question,
 ): Next {
-  const doubted = [
+  const suspects = [
     ...new Set(
       last.findings
         .filter((one) => !isDifference(one))
@@ -52,7 +52,7 @@ export function decideNextLook(
     ),
   ];
   const again = (reason: LookOrder['reason'], timeoutMs = last.order.timeoutMs): Next => ({
-    again: { reason, timeoutMs, doubted },
+    again: { reason, timeoutMs, suspects },
   });
   const toConfirm = last.order.reason === 'confirm' ? earlier.at(-1) : undefined;
   if (!question.first && toConfirm === undefined && mayBeRestart(last)) return again('confirm');

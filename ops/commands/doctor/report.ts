@@ -146,7 +146,7 @@ function formatGroup(group: Group): string {
   return [...group.map(formatHead), ...formatBody(first)].join('\n');
 }
 
-/** A page takes the node to mend from the one head line. */
+/** A page takes the node to fix from the one head line. */
 function formatFirst([first, ...others]: Group): string {
   const nodes = others.flatMap(({ node }) => node ?? []);
   const shared = nodes.length === 0 ? [] : [`  The same is true of ${visibleText(list(nodes))}`];

@@ -17,7 +17,7 @@ export type SavedFacts = {
   /** Absent if the looks have found a cause. */
   readonly measurement?: Measurement;
   readonly surroundings?: Surroundings;
-  /** Absent unless an alert was given and the glance did not show it. */
+  /** The measurement of the alert. Absent if none was given, or if the sample has already shown it. */
   readonly alert?: AlertState;
 };
 
@@ -68,6 +68,9 @@ const mapKey = '@map';
 /** The output of a host is saved below this key, in place of all that was made of it. */
 const outputKey = '@output';
 
+/** Recordings have the sample below this key. */
+const sampleKey = 'glance';
+
 /** The keys whose values are checksums. */
 const checksumKey = /checksum$|^fingerprint$/i;
 
@@ -88,6 +91,8 @@ export function formatSavedFacts(saved: SavedFacts, maskMore = (text: string) =>
   const surroundings = saved.surroundings && {
     ...saved.surroundings,
     hosts: undefined,
+    sample: undefined,
+    [sampleKey]: saved.surroundings.sample,
     transcripts: saved.surroundings.transcripts.map(refer),
   };
   // Checksums look like secrets, and would all be the same once they are hidden.
@@ -117,13 +122,15 @@ export function parseSavedFacts(text: string): SavedFacts {
     if (value?.[mapKey] !== undefined) return new Map(Object.entries(value[mapKey]));
     if (value?.[outputKey] !== undefined) return transcripts[value[outputKey]];
     if (value?.host?.transcript !== undefined) return { ...value, ...readHostOutput(value.host) };
-    return key === 'surroundings' ? { ...value, hosts: readHosts(value.transcripts) } : value;
+    if (key !== 'surroundings') return value;
+    const { [sampleKey]: sample, ...others } = value;
+    return { ...others, sample, hosts: readHosts(value.transcripts) };
   });
 }
 
 /** Stands in for the evidence of facts that were saved without any. */
 const uninspected: Surroundings = {
-  glance: { at: 0, readings: [], silent: [] },
+  sample: { at: 0, readings: [], silent: [] },
   hosts: { examined: [], failures: [] },
   transcripts: [],
 };
@@ -165,7 +172,7 @@ export async function replaySavedFacts({
     async measureAlert() {
       if (alert !== undefined) return alert;
       throw new Error(
-        'doctor measures the alert now, and no measurement was saved because the glance showed it',
+        'doctor measures the alert now, and no measurement was saved because the sample showed it',
       );
     },
   };

@@ -19,7 +19,7 @@ import {
   type Opening,
 } from './evidence/opening.ts';
 import { listStateLeads } from './evidence/state.ts';
-import type { Examination } from './examine.ts';
+import type { ClusterExamination } from './examine.ts';
 import { unaskedPrometheus } from './facts.ts';
 import { list } from './findings/finding.ts';
 import { hasTestedFix } from './remedies.ts';
@@ -29,7 +29,7 @@ import { listRows } from './table/rows.ts';
 
 /** `earlier` has been printed already, so the text goes on from there. */
 export function formatExamination(
-  examination: Examination,
+  examination: ClusterExamination,
   isBrief: boolean,
   earlier?: Opening,
 ): string {
@@ -37,7 +37,7 @@ export function formatExamination(
 }
 
 /** The findings come first, because scripts read the first line. */
-function formatEverything(examination: Examination): string {
+function formatEverything(examination: ClusterExamination): string {
   const { report, facts, surroundings } = examination;
   const rows = listRows(facts, surroundings, report.notices);
   const leads = formatLeads(examination);
@@ -48,7 +48,7 @@ function formatEverything(examination: Examination): string {
   return reportText(report, { evidence, remarks: listBestLead(examination) });
 }
 
-function formatFirstScreen(examination: Examination, earlier: Opening | undefined): string {
+function formatFirstScreen(examination: ClusterExamination, earlier: Opening | undefined): string {
   const { report, facts, surroundings } = examination;
   const rows = listRows(facts, surroundings, report.notices);
   const now = describeOpening(examination);
@@ -75,7 +75,7 @@ function joinParagraphs(paragraphs: readonly (readonly string[])[]): string {
 
 /** Without a finding, the hosts are of no interest, but a state of the database that acts on its clients still is. */
 function formatLeads(
-  { report, evidence, facts, surroundings }: Examination,
+  { report, evidence, facts, surroundings }: ClusterExamination,
   room?: number,
 ): readonly string[] {
   if (!report.ok) return formatEvidence(evidence, room);
@@ -86,14 +86,14 @@ function formatLeads(
 }
 
 /** A gap matters only to a reader who has no fix yet. The opening says whether Prometheus was asked about an alert. */
-function keepRelevantGaps({ report, alert }: Examination): DoctorReport {
+function keepRelevantGaps({ report, alert }: ClusterExamination): DoctorReport {
   const [first] = report.findings;
   if (first === undefined && alert === undefined) return report;
   const gaps = report.not_checked.filter(({ what }) => what !== unaskedPrometheus.what);
   return { ...report, not_checked: first && hasTestedFix(first) ? [] : gaps };
 }
 
-function listBestLead({ report, evidence }: Examination): readonly string[] {
+function listBestLead({ report, evidence }: ClusterExamination): readonly string[] {
   const [first] = report.findings;
   if (first?.code === 'start-blocked')
     return ['No tested fix matches. A start by hand would leave the cause in place.'];
@@ -117,8 +117,8 @@ function listOtherCauses({ findings }: DoctorReport): readonly string[] {
 }
 
 /** Planned work is no finding, but a node that is down for it is no all-clear either. */
-function describeReservation({ report, glance, alert }: Examination): string | undefined {
-  const away = glance.silent.map(({ node }) => node).filter((node) => report.nodes.includes(node));
+function describeReservation({ report, sample, alert }: ClusterExamination): string | undefined {
+  const away = sample.silent.map(({ node }) => node).filter((node) => report.nodes.includes(node));
   if (away.length > 0)
     return visibleText(`Nothing to fix, but planned work keeps ${joinNames(away)} out of service`);
   return alert?.state === 'wrong'
@@ -128,13 +128,13 @@ function describeReservation({ report, glance, alert }: Examination): string | u
 
 /** The report keeps its fields, and gains those that the first screen is made of. */
 export function formatExaminationJson(
-  { report, evidence, alert, glance, facts, surroundings }: Examination,
+  { report, evidence, alert, sample, facts, surroundings }: ClusterExamination,
   isBrief: boolean,
 ): object {
   return {
     ...(isBrief ? keepFirstFinding(report) : report),
     node_table: listRows(facts, surroundings, report.notices),
     ...(alert && { alert: { name: alert.name, state: alert.state } }),
-    ...(!report.ok && { clients: describeClients(glance), leads: listLeadsJson(evidence.leads) }),
+    ...(!report.ok && { clients: describeClients(sample), leads: listLeadsJson(evidence.leads) }),
   };
 }

@@ -124,7 +124,7 @@ const pathSubjects: readonly Lead['subject'][] = ['route', 'interface', 'firewal
  * An alert about reaching a node looks from Prometheus. If Prometheus was not asked, the view from this host cannot
  * clear a change of the network that the service can hardly work with.
  */
-export function doubtOwnView(
+export function distrustOwnView(
   { name, state }: AlertState,
   facts: Facts,
   { leads }: Evidence,

@@ -8,7 +8,7 @@ import { formatExamination } from '../../../ops/commands/doctor/screen.ts';
 import type { Writable } from './facts.ts';
 
 /** Returns what the nodes that answer would say over HTTP. */
-export function glanceAt({ nodes, at }: Facts): Look {
+export function sampleAt({ nodes, at }: Facts): Look {
   const readings = nodes.flatMap(({ id, api: { partition } }): readonly Reading[] => {
     if (partition === null) return [];
     const { voters, majority } = partition;
@@ -48,7 +48,7 @@ export async function examine(
   request: Request = { first: true },
 ) {
   let nowMs = 0;
-  const glance = glanceAt(facts);
+  const sample = sampleAt(facts);
   const source: Source = {
     clock: {
       now: () => nowMs,
@@ -58,7 +58,7 @@ export async function examine(
     },
     look: async () => ({ ...facts, at: facts.at + nowMs }),
     measure: async () => ({
-      looks: [glance],
+      looks: [sample],
       proof: 'glance',
       gaps: [],
       alerts: [],
@@ -66,7 +66,7 @@ export async function examine(
       outliers: [],
     }),
     inspect: async () => ({
-      glance,
+      sample,
       transcripts: [],
       hosts: { examined: [], failures: [] },
       ...inspect(nowMs / 1_000),

@@ -5,7 +5,7 @@ import type { LookOrder } from '../../../ops/commands/doctor/next-look.ts';
 
 const installation = ['program', 'release', 'check', 'access'];
 const names = [...installation, 'udp', 'tcp:0', 'secret', 'volume', 'unit', 'config'];
-const cutOff: LookOrder = { reason: 'cut-off', timeoutMs: 30_000, doubted: [] };
+const cutOff: LookOrder = { reason: 'cut-off', timeoutMs: 30_000, suspects: [] };
 
 /** Null: cut off. */
 function createAnswers(changes: Record<string, Section | null> = {}): HostAnswers {
@@ -41,12 +41,12 @@ test('a link that failed is tried again', () => {
 });
 
 test('all links are tried again while there is a finding', () => {
-  expect(listKept({ ...cutOff, doubted: ['b'] })).toEqual(installation);
+  expect(listKept({ ...cutOff, suspects: ['b'] })).toEqual(installation);
   expect(listKept({ ...cutOff, reason: 'wait' })).toEqual(installation);
 });
 
-test('nothing is kept of a node in doubt', () => {
-  expect(listKept({ ...cutOff, doubted: ['a'] })).toEqual([]);
+test('nothing is kept of a suspected node', () => {
+  expect(listKept({ ...cutOff, suspects: ['a'] })).toEqual([]);
 });
 
 test.each(['unit', 'config'])('nothing is kept of a host whose %s has changed', (name) => {

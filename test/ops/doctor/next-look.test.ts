@@ -33,7 +33,7 @@ function replay(question: Question, ...names: readonly Name[]): readonly string[
     looks.push(look);
     if ('report' in next) return next.report.findings[0]?.code ?? 'no problem';
     order = next.again;
-    return [order.reason, ...order.doubted].join(' ');
+    return [order.reason, ...order.suspects].join(' ');
   });
 }
 
@@ -49,13 +49,13 @@ test.each([plain, first])(
 );
 
 test.each([plain, first])(
-  'a check that hangs gets one more look, and puts no node in doubt: %o',
+  'a check that hangs gets one more look, and suspects no node: %o',
   (question) => {
     expect(replay(question, 'check-hangs', 'check-hangs')).toEqual(['cut-off', 'no problem']);
   },
 );
 
-test('only --first waits for a slow start, and doubts only that node', () => {
+test('only --first waits for a slow start, and suspects only that node', () => {
   expect(replay(first, 'slow-start', 'just-back')).toEqual(['wait node-2', 'no problem']);
   expect(replay(plain, 'slow-start')).toEqual(['node-not-answering']);
 });

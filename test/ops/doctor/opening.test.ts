@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest';
 import {
   describeClients,
-  describeFirstGlance,
+  describeFirstSample,
   listOpeningLines,
 } from '../../../ops/commands/doctor/evidence/opening.ts';
-import { isConclusive } from '../../../ops/commands/doctor/first-glance.ts';
+import { isConclusive } from '../../../ops/commands/doctor/first-sample.ts';
 import { Progress } from '../../../ops/commands/doctor/progress.ts';
 import { formatExamination } from '../../../ops/commands/doctor/screen.ts';
-import { examine, glanceAt, stopNode } from './examination.ts';
+import { examine, sampleAt, stopNode } from './examination.ts';
 import { healthy } from './facts.ts';
 
 const ids = ['db-a', 'db-b', 'db-c'];
@@ -19,7 +19,7 @@ stopNode(stopped, 'db-b');
 test.for([alert, undefined])(
   'the early lines and the rest are the whole screen (alert: %s)',
   async (name) => {
-    const early = describeFirstGlance(glanceAt(stopped), name);
+    const early = describeFirstSample(sampleAt(stopped), name);
     const examination = await examine(stopped, undefined, { first: true, alert: name });
     const printed = [...listOpeningLines(early), formatExamination(examination, true, early)];
     expect(printed.join('\n')).toBe(examination.screen);
@@ -27,11 +27,11 @@ test.for([alert, undefined])(
 );
 
 test('one look never says that an alert is over', () => {
-  expect(describeFirstGlance(glanceAt(healthy(ids)), alert).headline).toBe('');
+  expect(describeFirstSample(sampleAt(healthy(ids)), alert).headline).toBe('');
 });
 
 test('a node that has come back meanwhile is announced before the all-clear', async () => {
-  const early = describeFirstGlance(glanceAt(stopped), alert);
+  const early = describeFirstSample(sampleAt(stopped), alert);
   const examination = await examine(healthy(ids), undefined, { first: true, alert });
   expect(formatExamination(examination, true, early)).toMatch(
     /^Update: EngramNodeDown is not true.*\nUpdate: All spaces have a majority on db-a, db-b and db-c/,
@@ -39,18 +39,18 @@ test('a node that has come back meanwhile is announced before the all-clear', as
 });
 
 test('nothing is printed early while a node that has not answered may be alive', () => {
-  const all = glanceAt(healthy(ids));
+  const all = sampleAt(healthy(ids));
   expect(isConclusive({ ...all, readings: all.readings.slice(1) }, ['timeout'])).toBe(false);
-  expect(isConclusive(glanceAt(stopped), ['timeout'])).toBe(true);
+  expect(isConclusive(sampleAt(stopped), ['timeout'])).toBe(true);
   // The others miss db-b, but it was not asked.
-  expect(isConclusive(glanceAt(stopped), [])).toBe(false);
+  expect(isConclusive(sampleAt(stopped), [])).toBe(false);
 });
 
 test('a lost majority is printed early only if the other nodes cannot have one', () => {
   const facts = healthy(ids);
   for (const id of ['db-b', 'db-c']) stopNode(facts, id);
-  expect(isConclusive(glanceAt(facts), ['refused', 'refused'])).toBe(true);
-  expect(isConclusive(glanceAt(facts), ['timeout', 'timeout'])).toBe(false);
+  expect(isConclusive(sampleAt(facts), ['refused', 'refused'])).toBe(true);
+  expect(isConclusive(sampleAt(facts), ['timeout', 'timeout'])).toBe(false);
 });
 
 test.for([
@@ -74,9 +74,9 @@ test.for([
 ] as const)(
   'with %i failures in 10 requests, the majority is mentioned: %s',
   ([failed, isSaid]) => {
-    const glance = glanceAt(healthy(['db-a']));
+    const sample = sampleAt(healthy(['db-a']));
     const recent = { failed, late: 0, clients: [{ requests: 10 }] } as never;
-    const readings = glance.readings.map((reading) => ({ ...reading, recent }));
-    expect(describeClients({ ...glance, readings }).includes('All spaces')).toBe(isSaid);
+    const readings = sample.readings.map((reading) => ({ ...reading, recent }));
+    expect(describeClients({ ...sample, readings }).includes('All spaces')).toBe(isSaid);
   },
 );

@@ -21,7 +21,7 @@ import { askPrometheus, withAddresses } from './prometheus.ts';
 import { readHostOutput } from './read-host.ts';
 import { findRestarted } from './restarted.ts';
 import { type Reading, watchSyncs } from './sync-time.ts';
-import { idOf, peersOf, unvisited, Visit } from './visit.ts';
+import { idOf, NodeVisit, peersOf, unvisited } from './visit.ts';
 
 export type CollectOptions = {
   /** At least one node; the others are found. */
@@ -62,13 +62,13 @@ export async function collect(wanted: CollectOptions): Promise<Facts> {
   if (monitoring === null) unchecked.push(unaskedPrometheus);
   const depth = order.reason === 'first' ? 'whole' : 'basics';
   const terms = { environment, depth, left, commandSeconds } as const;
-  const visits = targets.map((target) => new Visit(target, terms));
+  const visits = targets.map((target) => new NodeVisit(target, terms));
   const isKnown = () =>
     visits.every(({ isSettled }) => isSettled) ||
     (elapsed() > graceMs &&
       visits.some(({ isSettled, settings }) => isSettled && settings !== null));
   await waitUntil(isKnown, { timeoutMs: timeoutMs / 2, intervalMs: pollIntervalMs });
-  const found = unvisited(visits).map((target) => new Visit(target, terms));
+  const found = unvisited(visits).map((target) => new NodeVisit(target, terms));
   visits.push(...found);
   await waitUntil(() => found.every(({ isSettled }) => isSettled), {
     timeoutMs: graceMs / 2,
@@ -150,7 +150,7 @@ function distinct(nodes: readonly NodeFacts[]): NodeFacts[] {
   );
 }
 
-async function finish(visit: Visit, questions: Questions, memory: Memory) {
+async function finish(visit: NodeVisit, questions: Questions, memory: Memory) {
   const before = memory.get(visit.asking.url);
   const arrival = await visit.arrived;
   const isIn = 'service' in arrival;
@@ -179,11 +179,11 @@ async function finish(visit: Visit, questions: Questions, memory: Memory) {
 
 /** Asks one node of the majority, because each of these questions makes it ask all the others. */
 async function askOne(
-  visits: readonly Visit[],
+  visits: readonly NodeVisit[],
   unchecked: Unchecked[],
   expected?: string,
 ): Promise<ClusterFacts> {
-  const isAble = ({ api }: Visit) =>
+  const isAble = ({ api }: NodeVisit) =>
     api?.partition?.majority &&
     api.health?.initialized &&
     (!expected || (api.clusterId ?? expected) === expected);

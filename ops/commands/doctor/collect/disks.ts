@@ -8,7 +8,7 @@ import { groupByHistory } from '../findings/disks.ts';
 /** The first screen does not wait longer for a large disk. */
 const readingMs = 15_000;
 /** The table of nodes does not wait longer. */
-const glanceMs = 5_000;
+const tableMs = 5_000;
 
 export async function addDisks(facts: Facts, connection: Connection): Promise<Facts> {
   const wanted = selectNodes(facts);
@@ -33,7 +33,7 @@ export async function readIdleDisks(
     .filter(({ api, disk }) => api.health === null && disk === undefined)
     .filter(({ host }) => host?.data?.node && host.service.state !== 'running')
     .filter(({ host }) => host?.program?.failure === null)
-    .map(async (node) => [node.id, await readDisk(connection, nameHost(node), glanceMs)] as const);
+    .map(async (node) => [node.id, await readDisk(connection, nameHost(node), tableMs)] as const);
   return Object.fromEntries(await Promise.all(entries));
 }
 

@@ -19,14 +19,14 @@ const signsOfChange = ['unit', 'config', 'variables'];
 export function selectKept(
   before: EarlierAnswers | undefined,
   now: HostAnswers,
-  { reason, doubted }: LookOrder,
+  { reason, suspects }: LookOrder,
 ): Sections {
-  if (before === undefined || doubted.includes(before.node)) return new Map();
+  if (before === undefined || suspects.includes(before.node)) return new Map();
   const isChanged = (name: string): boolean =>
     linesOf(before.sections, name).join('\n') !== linesOf(now.sections, name).join('\n');
   if (signsOfChange.some(isChanged)) return new Map();
   // Which end of a broken link is at fault follows from all the others, so they are tried together.
-  const keepsLinks = reason === 'cut-off' && doubted.length === 0;
+  const keepsLinks = reason === 'cut-off' && suspects.length === 0;
   const isKept = (name: string, { lines }: Section): boolean => {
     // A version and a checksum from two looks might be those of two releases.
     if (name === 'program' || name === 'release')

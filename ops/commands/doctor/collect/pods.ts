@@ -83,11 +83,11 @@ export async function collectPods(
 }
 
 /** The cluster may count on pods that the StatefulSet no longer wants, so those are visited too. */
-async function visitPods<Visit extends { readonly api: Pick<NodeFacts['api'], 'partition'> }>(
+async function visitPods<NodeVisit extends { readonly api: Pick<NodeFacts['api'], 'partition'> }>(
   name: string,
   replicas: number,
-  visit: (node: string) => Promise<Visit>,
-): Promise<readonly Visit[]> {
+  visit: (node: string) => Promise<NodeVisit>,
+): Promise<readonly NodeVisit[]> {
   const wanted = Array.from({ length: Math.max(replicas, 1) }, (_, at) => `${name}-${at}`);
   const visits = await Promise.all(wanted.map(visit));
   const voters = new Set(

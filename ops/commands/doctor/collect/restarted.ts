@@ -1,7 +1,7 @@
 // A node that stops during the examination has answered the operator and not its peers, as if a port were blocked.
 import type { ApiFacts, NodeFacts } from '../facts.ts';
 import { askNode } from './api.ts';
-import { idOf, type Visit } from './visit.ts';
+import { idOf, type NodeVisit } from './visit.ts';
 
 type Examined = Omit<NodeFacts, 'id'>;
 
@@ -10,8 +10,8 @@ const answerMs = 2_000;
 
 /** Asks the nodes again that some host did not reach, and returns those that are no longer the same process. */
 export async function findRestarted(
-  examined: readonly { readonly visit: Visit; readonly facts: Examined }[],
-  visits: readonly Visit[],
+  examined: readonly { readonly visit: NodeVisit; readonly facts: Examined }[],
+  visits: readonly NodeVisit[],
 ): Promise<readonly string[]> {
   const unreached = examined
     .flatMap(({ facts }) => facts.host?.network?.links ?? [])

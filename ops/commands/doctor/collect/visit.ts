@@ -11,7 +11,7 @@ import type { Peer } from './scripts.ts';
 /** What ssh cannot take for an option. */
 const hostName = /^\w[\w.:-]*$/;
 
-export class Visit {
+export class NodeVisit {
   readonly asking: Asking;
   readonly gaps: Gap[] = [];
   readonly answered: Promise<ApiFacts>;
@@ -78,7 +78,7 @@ function hostOf(url: string): string {
 }
 
 /** The id of its node: as it says, as the members' list has it for its name or address, or else its host. */
-export function idOf(visit: Visit, visits: readonly Visit[]): string {
+export function idOf(visit: NodeVisit, visits: readonly NodeVisit[]): string {
   const members = visits.flatMap(({ api }) => api?.members ?? []);
   // Several members may share a host, and then only the port tells them apart.
   const member =
@@ -94,7 +94,7 @@ export function idOf(visit: Visit, visits: readonly Visit[]): string {
 }
 
 /** The nodes that should be there and have no visit yet; if no node says which those are, the seeds. */
-export function unvisited(visits: readonly Visit[]): readonly Target[] {
+export function unvisited(visits: readonly NodeVisit[]): readonly Target[] {
   const voters = visits.flatMap(({ api }) => api?.partition?.voters ?? []).map(({ id }) => id);
   const names =
     voters.length > 0 ? voters : visits.flatMap(({ settings }) => settings?.seeds ?? []);
@@ -119,7 +119,7 @@ export function unvisited(visits: readonly Visit[]): readonly Target[] {
 }
 
 /** The nodes that run, at the addresses that they give the others. */
-export function peersOf(visits: readonly Visit[]): readonly Peer[] {
+export function peersOf(visits: readonly NodeVisit[]): readonly Peer[] {
   return visits.flatMap((visit) => {
     const { settings, api, host } = visit;
     if (settings === null || !(api?.health || host?.service.state === 'running')) return [];

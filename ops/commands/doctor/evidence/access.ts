@@ -15,14 +15,14 @@ const dayMs = 86_400_000;
 
 export function listAccessLeads(
   facts: Facts,
-  { access = [], glance }: Surroundings,
+  { access = [], sample }: Surroundings,
 ): readonly Lead[] {
   const requests = listRequests(access);
   const keys = new Map(access.flatMap((one) => one.keys).map((key) => [JSON.stringify(key), key]));
-  const isAnyLimited = glance.readings.some(
+  const isAnyLimited = sample.readings.some(
     ({ metrics }) => sumMetric(metrics, 'engram_rate_limited_requests_total', { limit: 'key' }) > 0,
   );
-  const clients = glance.readings.flatMap(({ recent }) => recent?.clients ?? []);
+  const clients = sample.readings.flatMap(({ recent }) => recent?.clients ?? []);
   const isLimited = ({ name }: KeyTerms) =>
     isAnyLimited && clients.some((one) => one.name === name);
   return [

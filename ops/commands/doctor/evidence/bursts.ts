@@ -22,11 +22,11 @@ export function findBursts(
   surroundings: Surroundings,
   looks: readonly Look[],
 ): readonly Finding[] {
-  const { glance } = surroundings;
-  const { late, all, wasSlow } = countLastMinute(glance);
+  const { sample } = surroundings;
+  const { late, all, wasSlow } = countLastMinute(sample);
   const watched = (['reads', 'writes'] as const).map((kind) => ({
-    slow: sumGrowth([...looks, glance], countOperations(kind, objectives[kind].seconds)),
-    served: sumGrowth([...looks, glance], countOperations(kind)),
+    slow: sumGrowth([...looks, sample], countOperations(kind, objectives[kind].seconds)),
+    served: sumGrowth([...looks, sample], countOperations(kind)),
   }));
   const lateSince = sumUp(watched.map(({ slow }) => slow));
   // A short watch has few requests, so it is also compared with the minute by its share of slow ones.

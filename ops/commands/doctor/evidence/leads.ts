@@ -1,7 +1,7 @@
 // Adds what only Engram knows to the evidence of its hosts or pods: heavy clients, growing spaces and slow disks. The functions are pure.
 import {
   type Evidence,
-  gatherEvidence,
+  type EvidenceRules,
   joinNames,
   type Lead,
   rankLeads,
@@ -13,15 +13,24 @@ import { countLastMinute } from '../../../checks/condition/rates.ts';
 import { limits, toWord } from '../../../checks/condition/symptom.ts';
 import type { PodChanges } from '../../../checks/pods/changes/report.ts';
 import { recordedService } from '../../../client/recorder.ts';
+import type { Code } from '../codes.ts';
 import type { Facts } from '../facts.ts';
 import type { Surroundings } from '../inspect.ts';
+import { findPrecondition } from './preconditions.ts';
 import { listStateLeads } from './state.ts';
 
-export function gatherClusterEvidence(facts: Facts, surroundings: Surroundings): Evidence {
-  const { hosts, pods } = surroundings;
-  const subject = { unit: recordedService.unit, hosts: facts.nodes.map(({ id }) => id) };
-  const found =
-    typeof pods === 'object' ? readPodChanges(pods) : gatherEvidence(subject, hosts.examined);
+export function createEvidenceRules(facts: Facts, surroundings: Surroundings): EvidenceRules<Code> {
+  return {
+    unit: recordedService.unit,
+    hosts: facts.nodes.map(({ id }) => id),
+    extend: (ofHosts) => addClusterEvidence(ofHosts, facts, surroundings),
+    findPrecondition: (found) => findPrecondition(found, facts),
+  };
+}
+
+function addClusterEvidence(ofHosts: Evidence, facts: Facts, surroundings: Surroundings): Evidence {
+  const { pods } = surroundings;
+  const found = typeof pods === 'object' ? readPodChanges(pods) : ofHosts;
   const isShort = found.leads.some(({ subject }) => subject === 'space');
   const own = [
     ...findHeavyClient(facts, surroundings),
@@ -68,16 +77,16 @@ const heavyPercent = 60;
 /** A client whose requests take less time than this in a minute keeps no node busy, as long as few requests are slow. */
 const busyMs = 5_000;
 
-export function findHeavyClient({ nodes }: Facts, { glance }: Surroundings): readonly Lead[] {
-  const [first, second] = measureClients(glance.readings);
+export function findHeavyClient({ nodes }: Facts, { sample }: Surroundings): readonly Lead[] {
+  const [first, second] = measureClients(sample.readings);
   if (first === undefined || second === undefined) return [];
-  const rows = glance.readings.flatMap(({ recent }) => recent?.clients ?? []);
+  const rows = sample.readings.flatMap(({ recent }) => recent?.clients ?? []);
   const sumTime = (some: typeof rows) => sumUp(some.map(({ duration_ms }) => duration_ms));
   const spentMs = sumTime(
     rows.filter(({ key_id, address }) => (key_id ?? address) === first.client),
   );
   const percent = Math.round((100 * spentMs) / sumTime(rows));
-  const isBusy = spentMs >= busyMs || countLastMinute(glance).wasSlow;
+  const isBusy = spentMs >= busyMs || countLastMinute(sample).wasSlow;
   if (!isBusy || percent < heavyPercent) return [];
   const host = nodes.find((node) =>
     node.host?.network?.interfaces.some(({ address }) => address === first.address),
@@ -98,13 +107,13 @@ export function findHeavyClient({ nodes }: Facts, { glance }: Surroundings): rea
 }
 
 /** All spaces share one log, so only the bytes that their primaries have sent say which of them fills it. */
-function findGrowingSpace({ glance }: Surroundings): readonly Lead[] {
+function findGrowingSpace({ sample }: Surroundings): readonly Lead[] {
   const metric = 'engram_replication_bytes_total';
-  const names = glance.readings.flatMap(({ metrics }) => listLabel(metrics, metric, 'space'));
+  const names = sample.readings.flatMap(({ metrics }) => listLabel(metrics, metric, 'space'));
   const spaces = [...new Set(names)].map((space) => ({
     space,
     bytes: sumUp(
-      glance.readings.map(({ metrics }) =>
+      sample.readings.map(({ metrics }) =>
         sumMetric(metrics, metric, { direction: 'sent', space }),
       ),
     ),

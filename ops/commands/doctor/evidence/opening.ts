@@ -25,12 +25,12 @@ export type AlertState = {
   readonly gaps: readonly string[];
 };
 
-/** Only the nodes that had answered were asked for the glance, so this adds the others. */
-export function completeGlance(facts: Facts, glance: Look): Look {
+/** Only the nodes that had answered were asked for the sample, so this adds the others. */
+export function completeSample(facts: Facts, sample: Look): Look {
   const silent = facts.nodes
     .filter((node) => node.api.health === null && !isRemoved(node, facts))
     .map(({ id, api }) => ({ node: id, why: api.failure?.text ?? 'no answer' }));
-  return { ...glance, silent: [...silent, ...glance.silent] };
+  return { ...sample, silent: [...silent, ...sample.silent] };
 }
 
 /** Returns the symptoms of the alert that one look shows. Without any, it takes a measurement to call it over. */
@@ -51,33 +51,33 @@ export type Opening = {
 type Known = {
   readonly alert: AlertState | undefined;
   readonly facts: Pick<Facts, 'nodes' | 'monitoring'>;
-  readonly glance: Look;
+  readonly sample: Look;
   readonly report: Pick<DoctorReport, 'ok' | 'not_measured'>;
 };
 
-export function describeOpening({ alert, facts, glance, report }: Known): Opening {
-  const silent = glance.silent.map(({ node }) => node);
+export function describeOpening({ alert, facts, sample, report }: Known): Opening {
+  const silent = sample.silent.map(({ node }) => node);
   const headline =
     alert === undefined
       ? describeSilence(silent, facts)
           .map((text) => `${text}.`)
           .join(' ')
       : describeAlert(alert, facts, report);
-  return { headline, service: describeService(glance), requests: describeLastMinute(glance) };
+  return { headline, service: describeService(sample), requests: describeLastMinute(sample) };
 }
 
 /** One look can show that an alert is true, but not that it is over. So the headline may be left for later. */
-export function describeFirstGlance(glance: Look, name: string | undefined): Opening {
-  const symptoms = name === undefined ? [] : findAlertSymptoms(name, glance);
+export function describeFirstSample(sample: Look, name: string | undefined): Opening {
+  const symptoms = name === undefined ? [] : findAlertSymptoms(name, sample);
   const alert: AlertState | undefined =
     name === undefined || symptoms.length === 0
       ? undefined
       : { name, state: 'wrong', symptoms, gaps: [] };
-  const missed = name === undefined ? listUnasked(glance) : [];
+  const missed = name === undefined ? listUnasked(sample) : [];
   return describeOpening({
     alert,
     facts: { nodes: [], monitoring: null },
-    glance: { ...glance, silent: missed.map(({ node }) => ({ node, why: 'no answer' })) },
+    sample: { ...sample, silent: missed.map(({ node }) => ({ node, why: 'no answer' })) },
     report: { ok: false },
   });
 }

@@ -4,22 +4,21 @@ import {
   type Host,
   isDueAgain,
   readProperty,
-  reportRelapse,
   strengths,
+  type Weighed,
 } from '../../../../host/index.ts';
 import type { Facts } from '../facts.ts';
 import { duration, type Finding, finding, showLog } from '../findings/finding.ts';
 import { isInMaintenance } from '../findings/situation.ts';
-import { unit } from '../findings/traits.ts';
 
 export function findRecurring(
   facts: Facts,
-  { relapses, leads }: Evidence,
+  { relapses, evidence: { leads } }: Weighed<string>,
   examined: readonly Host[],
 ): readonly Finding[] {
   const working = facts.nodes.filter((node) => !isInMaintenance(node, facts));
-  const restarted = relapses.filter(({ host }) => working.some(({ id }) => id === host));
-  if (restarted.length > 0) return restarted.map((relapse) => reportRelapse(relapse, unit));
+  const restarted = relapses.filter(({ node }) => working.some(({ id }) => id === node));
+  if (restarted.length > 0) return restarted;
   // A node that is cut off also takes all others for dead, so the one that most nodes have lost is named.
   const [worst] = working
     .map((node) => ({ node, reports: listLosses(node.id, examined, leads) }))

@@ -1,4 +1,4 @@
-// The keys of the configuration that a finding is about, and their correction where the facts leave no doubt. No
+// The keys of the configuration that a finding is about, and their correction where the facts allow only one. No
 // suggestion turns security off, or changes where the data is.
 import { parseConfigError } from '../../../../cluster/contract/functions.ts';
 import {

@@ -1,4 +1,5 @@
-// Decides whether a finding explains the evidence. One that does not is only a lead, and gets no link to a fix. The functions are pure.
+// Tests what the fix of each finding takes for granted against the evidence. A finding that fails is only a lead, and
+// gets no link to a fix. The functions are pure.
 
 import type { HostCode } from '../findings/codes.ts';
 import { createFinding, type Finding, readDetails } from '../findings/finding.ts';
@@ -8,15 +9,15 @@ import type { Evidence } from './evidence.ts';
 import { type Lead, rankLeads, strengths } from './lead.ts';
 
 /** What the fix of a finding takes for granted. */
-export type Premise = {
+export type FixPrecondition = {
   /**
-   * The kinds of change that the fix would mend. A strong change of another kind points elsewhere. Without this list,
+   * The kinds of change that the fix would correct. A strong change of another kind points elsewhere. Without this list,
    * the fix helps whatever has changed.
    */
-  readonly mends?: readonly Lead['subject'][];
-  /** The service's own facts have already shown that the premise is false. */
+  readonly corrects?: readonly Lead['subject'][];
+  /** The service's own facts have already shown that the precondition is false. */
   readonly isRefuted?: boolean;
-  /** The fix replaces only these files, so it does not mend a change of another one. */
+  /** The fix replaces only these files, so it does not correct a change of another one. */
   readonly files?: readonly string[];
   /** Leads of these kinds produce the same symptom, and the fix would not end them. */
   readonly rivals?: readonly Lead['subject'][];
@@ -33,55 +34,58 @@ export type Premise = {
 };
 
 /** A lost connection is put down to the network only while nothing on the hosts could have lost it. */
-export const outsideTheHosts: Premise = { mends: [], rivals: ['load'], isAnywhere: true };
+export const outsideTheHosts: FixPrecondition = {
+  corrects: [],
+  rivals: ['load'],
+  isAnywhere: true,
+};
 
 /** The fixes of the other codes help whatever has caused the finding. */
-const hostPremises: Readonly<Record<string, Premise>> = {
-  'program-not-executable': { mends: ['release', 'access'], rivals: ['mount'], needsChange: true },
-  'data-directory-read-only': { mends: ['mount', 'unit'] },
-  'data-directory-owner': { mends: ['access', 'mount'] },
-  'data-directory-mode': { mends: ['access', 'mount'] },
+const hostPreconditions: Readonly<Record<string, FixPrecondition>> = {
+  'program-not-executable': {
+    corrects: ['release', 'access'],
+    rivals: ['mount'],
+    needsChange: true,
+  },
+  'data-directory-read-only': { corrects: ['mount', 'unit'] },
+  'data-directory-owner': { corrects: ['access', 'mount'] },
+  'data-directory-mode': { corrects: ['access', 'mount'] },
   // A disk that is full already needs room first, whatever fills it.
   'disk-filling-up': { onlyMakesRoom: true },
   'service-stopped': { rivals: ['job'], onlyStarts: true },
-  'route-missing': { mends: ['route', 'interface'] },
-  'packet-filter': { mends: ['firewall'] },
+  'route-missing': { corrects: ['route', 'interface'] },
+  'packet-filter': { corrects: ['firewall'] },
   'udp-blocked': outsideTheHosts,
   'tcp-blocked': outsideTheHosts,
-  'traffic-shaped': { mends: ['shaping'], rivals: ['load'], needsChange: true },
-} satisfies Partial<Record<HostCode, Premise>>;
+  'traffic-shaped': { corrects: ['shaping'], rivals: ['load'], needsChange: true },
+} satisfies Partial<Record<HostCode, FixPrecondition>>;
 
-export function findHostPremise(found: Finding<string>): Premise | undefined {
+export function findHostPrecondition(found: Finding<string>): FixPrecondition | undefined {
   const { code, object, severity } = found;
   // A mount that forbids the program to run is a known cause. One that hides the program is not.
   if (code === 'program-not-executable' && deniedError.test(readDetails(found).error ?? ''))
-    return { mends: ['release', 'access', 'mount'], needsChange: true };
+    return { corrects: ['release', 'access', 'mount'], needsChange: true };
   // A mere warning says that the service runs again. One that names a directive or a signal has a fix of its own.
   if (code === 'service-crashing' && severity === 'warning' && object === undefined)
     return { onlyStarts: true };
   // A finding that names a static neighbour entry has found its cause on the host.
-  return object?.kind === 'neighbour' ? undefined : hostPremises[code];
+  return object?.kind === 'neighbour' ? undefined : hostPreconditions[code];
 }
 
-type Weighed<Code extends string> = {
-  readonly findings: readonly Finding<Code | 'cause-unknown'>[];
-  readonly evidence: Evidence;
-};
-
 /** The findings that the evidence speaks against become leads, and one `cause-unknown` takes the place of the first. */
-export function weighFindings<Code extends string>(
+export function checkPreconditions<Code extends string>(
   findings: readonly Finding<Code>[],
   evidence: Evidence,
-  findPremise: (finding: Finding<Code>) => Premise | undefined,
-): Weighed<Code> {
-  const doubted = findings.filter((finding) => {
-    const premise = findPremise(finding);
+  findPrecondition: (finding: Finding<Code>) => FixPrecondition | undefined,
+): { readonly findings: readonly Finding<Code | 'cause-unknown'>[]; readonly evidence: Evidence } {
+  const contradicted = findings.filter((finding) => {
+    const precondition = findPrecondition(finding);
     if (finding.severity === 'notice') return false;
-    return premise !== undefined && isContradicted(finding, premise, evidence);
+    return precondition !== undefined && isContradicted(finding, precondition, evidence);
   });
-  const [first] = doubted;
+  const [first] = contradicted;
   if (first === undefined) return { findings, evidence };
-  const hosts = new Set(doubted.flatMap(({ node, affects }) => [node ?? [], affects].flat()));
+  const hosts = new Set(contradicted.flatMap(({ node, affects }) => [node ?? [], affects].flat()));
   const open = createFinding(
     'cause-unknown',
     first.severity,
@@ -94,10 +98,13 @@ export function weighFindings<Code extends string>(
       affects: [...hosts].filter((host) => host !== first.node),
     },
   );
-  const kept = findings.filter((finding) => finding === first || !doubted.includes(finding));
+  const kept = findings.filter((finding) => finding === first || !contradicted.includes(finding));
   return {
     findings: kept.map((finding) => (finding === first ? open : finding)),
-    evidence: { ...evidence, leads: rankLeads([...doubted.map(demoteFinding), ...evidence.leads]) },
+    evidence: {
+      ...evidence,
+      leads: rankLeads([...contradicted.map(demoteFinding), ...evidence.leads]),
+    },
   };
 }
 
@@ -107,37 +114,45 @@ function isRival({ strength, subject, isGuess }: Lead): boolean {
   return subject === 'load' ? strength >= strengths.possible : strength > strengths.possible;
 }
 
-function isMended({ isChange, subject, object }: Lead, { mends, files }: Premise): boolean {
+function isCorrected(
+  { isChange, subject, object }: Lead,
+  { corrects, files }: FixPrecondition,
+): boolean {
   if (!isChange) return false;
-  return (mends?.includes(subject) ?? true) && (files?.includes(object) ?? true);
+  return (corrects?.includes(subject) ?? true) && (files?.includes(object) ?? true);
 }
 
 function isContradicted(
   { node }: Finding<string>,
-  premise: Premise,
+  precondition: FixPrecondition,
   { leads, recorded }: Evidence,
 ): boolean {
-  if (premise.isRefuted) return true;
+  if (precondition.isRefuted) return true;
   const isHere = ({ hosts }: Lead) => node === null || hosts.includes(node);
-  const mended = leads.filter((lead) => isMended(lead, premise));
-  const support = mended.find(isHere);
-  if (support === undefined && premise.blamesOddHost && mended.length > 0) return true;
-  if (support === undefined && premise.needsChange && recorded.includes(node ?? '')) return true;
+  const corrected = leads.filter((lead) => isCorrected(lead, precondition));
+  const support = corrected.find(isHere);
+  if (support === undefined && precondition.blamesOddHost && corrected.length > 0) return true;
+  if (support === undefined && precondition.needsChange && recorded.includes(node ?? ''))
+    return true;
   return leads
-    .filter((lead) => isRival(lead) && (premise.isAnywhere || isHere(lead)))
-    .some((lead) => pointsElsewhere(lead, premise, support));
+    .filter((lead) => isRival(lead) && (precondition.isAnywhere || isHere(lead)))
+    .some((lead) => pointsElsewhere(lead, precondition, support));
 }
 
-/** `support` is the strongest change that the fix would mend. */
-function pointsElsewhere(lead: Lead, premise: Premise, support: Lead | undefined): boolean {
-  if (premise.onlyMakesRoom) return lead.outlastsCleanup === true;
-  if (premise.rivals?.includes(lead.subject) && lead.isRunning !== false) {
+/** `support` is the strongest change that the fix would correct. */
+function pointsElsewhere(
+  lead: Lead,
+  precondition: FixPrecondition,
+  support: Lead | undefined,
+): boolean {
+  if (precondition.onlyMakesRoom) return lead.outlastsCleanup === true;
+  if (precondition.rivals?.includes(lead.subject) && lead.isRunning !== false) {
     // A mount explains the changes of the files below it, and so does a job that was seen to make them.
     const explainsSupport = lead.subject === 'mount' || lead.strength >= strengths.direct;
     return support === undefined || explainsSupport;
   }
-  if (premise.onlyStarts && lead.hasEndedService) return true;
-  if (!lead.isChange || isMended(lead, premise)) return false;
+  if (precondition.onlyStarts && lead.hasEndedService) return true;
+  if (!lead.isChange || isCorrected(lead, precondition)) return false;
   return support === undefined || (lead.isNamedInError === true && !support.isNamedInError);
 }
 

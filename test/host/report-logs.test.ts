@@ -1,6 +1,6 @@
 // When the logs of a running service make a finding, when they are noise, and when their trouble is over.
 import { describe, expect, test } from 'vitest';
-import { formatVerdictJson } from '../../host/commands/verdict.ts';
+import { formatServiceReportJson } from '../../host/commands/service-report.ts';
 import { createFinding } from '../../host/findings/finding.ts';
 import { readLogTimes } from '../../host/model/log-times.ts';
 import { config, logged, now } from './evidence-hosts.ts';
@@ -15,21 +15,21 @@ import {
   startedAgo,
   status,
   thrice,
-} from './verdict-hosts.ts';
+} from './report-hosts.ts';
 
 const fault = ['cause-unknown'];
 const cannotSave = 'Failed to write the snapshot to /srv/db: Permission denied';
 
 describe('an error that keeps coming', () => {
   test('ends the screen with "running, but", its log and the best lead', () => {
-    const { screen, verdict } = judge(...thrice(cannotSave));
+    const { screen, report } = judge(...thrice(cannotSave));
     expect(screen).toMatch(/Its log +┆ .*\(3 times\) .*\/srv\/db: Permission denied/);
     expect(screen).toContain(`db.service is running, but it keeps logging an error, last 10 s ago
   See: ssh db-a sudo tail -n 20 ${logFile}`);
     expect(screen).toMatch(
       /The best lead is ┆ the error in \/var\/log\/db\/error.log on db-a\n1 finding on db-a$/,
     );
-    expect(formatVerdictJson(verdict)).toMatchObject({ ok: false });
+    expect(formatServiceReportJson(report)).toMatchObject({ ok: false });
   });
 
   test.each([

@@ -2,13 +2,12 @@
 
 import type { HostFailure, HostResults } from '../collect/transcript.ts';
 import { listAnswers } from '../evidence/answers.ts';
-import { findHostPremise, weighFindings } from '../evidence/doubts.ts';
 import { listOwnLines } from '../evidence/errors.ts';
-import { type Evidence, gatherEvidence } from '../evidence/evidence.ts';
+import type { Evidence } from '../evidence/evidence.ts';
 import { isFalseAlarm, isIdle } from '../evidence/false-alarms.ts';
 import { type Lead, type Sign, strengths } from '../evidence/lead.ts';
 import type { Names } from '../evidence/own-settings.ts';
-import { reportRelapse } from '../evidence/relapse.ts';
+import { findHostPrecondition } from '../evidence/preconditions.ts';
 import { createScenes, type Scene } from '../evidence/scene.ts';
 import {
   describeBestLead,
@@ -18,6 +17,7 @@ import {
   screenLines,
 } from '../evidence/screen.ts';
 import { listSigns } from '../evidence/trouble.ts';
+import { weighFindings } from '../evidence/weigh.ts';
 import { formatLogWords } from '../evidence/words.ts';
 import {
   createFinding,
@@ -32,7 +32,7 @@ import { groupBy, quoteWords } from '../model/change.ts';
 import type { Gap } from '../model/gaps.ts';
 import { readProperty } from '../model/snapshot.ts';
 
-export type Examination = HostResults & {
+export type ExaminedService = HostResults & {
   /** Without `.service`. */
   readonly unit: string;
   readonly hosts: readonly string[];
@@ -44,35 +44,29 @@ export type Examination = HostResults & {
   readonly called?: ReadonlyMap<string, Names>;
 };
 
-export type Verdict = {
+export type ServiceReport = {
   readonly hosts: readonly string[];
   /** The likeliest cause first. */
   readonly findings: readonly Finding<string>[];
   readonly notices: readonly Finding<string>[];
   readonly evidence: Evidence;
-  readonly gaps: Examination['gaps'];
+  readonly gaps: ExaminedService['gaps'];
   /** The hosts on which the unit is a job that has succeeded, or waits to be started. */
   readonly idle: readonly string[];
   /** The hosts on which nothing has shown that the service does its work. */
   readonly unmeasured: readonly string[];
 };
 
-export function reachVerdict(given: Examination): Verdict {
+export function reportService(given: ExaminedService): ServiceReport {
   const { unit, hosts, examined, failures } = given;
   const scenes = createScenes({ unit, hosts }, examined);
   const found = given.findings.filter((finding) => !isFalseAlarm(finding, scenes));
   const signs = scenes.flatMap((scene) => weighSigns(scene, found, given.called?.get(scene.host)));
-  const { findings, evidence } = weighFindings(
-    found,
-    gatherEvidence({ unit, hosts }, examined, signs),
-    findHostPremise,
-  );
+  const rules = { unit, hosts, signs, findPrecondition: findHostPrecondition };
+  const { findings, evidence, relapses } = weighFindings(found, examined, rules);
   const problems = findings
     .filter(({ severity }) => severity !== 'notice')
     .map((finding) => pointToLog(adoptLastError(finding, evidence), signs));
-  const relapses = evidence.relapses.filter(
-    ({ host }) => !problems.some(({ node }) => node === host),
-  );
   const faults = scenes.flatMap((scene) => reportFault(scene, signs, problems));
   const idle = scenes.filter(isIdle).map(({ host }) => host);
   return {
@@ -81,7 +75,7 @@ export function reachVerdict(given: Examination): Verdict {
       ...failures.map(reportUnreached),
       ...problems.filter(isCritical),
       ...faults.filter(isCritical),
-      ...relapses.map((relapse) => reportRelapse(relapse, unit)),
+      ...relapses.filter((relapse) => !problems.some(({ node }) => node === relapse.node)),
       ...problems.filter((finding) => !isCritical(finding)),
       ...faults.filter((finding) => !isCritical(finding)),
     ],
@@ -107,7 +101,7 @@ function isSeenWorking(scene: Scene): boolean {
   );
 }
 
-export function chooseExitCode({ findings, unmeasured }: Verdict): number {
+export function chooseExitCode({ findings, unmeasured }: ServiceReport): number {
   if (findings.length > 0) return 1;
   return unmeasured.length > 0 ? 3 : 0;
 }
@@ -190,8 +184,8 @@ export function reportUnreached({ host, reason }: HostFailure): Finding<string> 
   );
 }
 
-export function formatVerdict(verdict: Verdict, isWhole: boolean): string {
-  const { findings, notices, evidence } = verdict;
+export function formatServiceReport(report: ServiceReport, isWhole: boolean): string {
+  const { findings, notices, evidence } = report;
   const groups = groupShared(isWhole ? [...findings, ...notices] : findings);
   const paragraphs = (isWhole ? groups : groups.slice(0, 1)).map(([first, ...others]) => {
     const isQuoted = evidence.states.some(
@@ -202,7 +196,7 @@ export function formatVerdict(verdict: Verdict, isWhole: boolean): string {
     const shared = hosts.length === 0 ? [] : [`  The same is true of ${formatList(hosts)}`];
     return [head, ...shared, ...body].join('\n');
   });
-  const summary = summarize(verdict, isWhole ? [] : groups.slice(1).flat());
+  const summary = summarize(report, isWhole ? [] : groups.slice(1).flat());
   const conclusion = [...paragraphs, summary.join('\n')].join('\n\n');
   const room = screenLines - conclusion.split('\n').length - 1;
   const shown = isWhole
@@ -222,8 +216,8 @@ function keepNotable(evidence: Evidence): Evidence {
   return { ...evidence, states: [], leads: evidence.leads.filter(isNotable) };
 }
 
-function summarize(verdict: Verdict, hidden: readonly Finding<string>[]): readonly string[] {
-  const { findings, evidence, gaps } = verdict;
+function summarize(report: ServiceReport, hidden: readonly Finding<string>[]): readonly string[] {
+  const { findings, evidence, gaps } = report;
   const lines: string[] = [];
   for (const same of groupBy(gaps, ({ what, why }) => `${what} ${why}`).values()) {
     const [{ what, why }] = same;
@@ -233,7 +227,7 @@ function summarize(verdict: Verdict, hidden: readonly Finding<string>[]): readon
   if (others.length > 0)
     lines.push(`Also found, and shown by --all ${quoteMark} ${formatList(others)}`);
   const [first] = findings;
-  if (first === undefined) return [...lines, ...describeCalm(verdict)];
+  if (first === undefined) return [...lines, ...describeCalm(report)];
   if (isOpen(first, evidence)) lines.push(describeBestLead(evidence));
   // The last line counts the findings, by which a page knows that the examination is complete.
   const count = findings.length === 1 ? '1 finding' : `${findings.length} findings`;
@@ -253,7 +247,12 @@ function nameCode(code: string): string {
 }
 
 /** Pages take `No finding` for an all-clear, so without a measurement these words must not appear. */
-function describeCalm({ hosts, idle, unmeasured, evidence: { unit } }: Verdict): readonly string[] {
+function describeCalm({
+  hosts,
+  idle,
+  unmeasured,
+  evidence: { unit },
+}: ServiceReport): readonly string[] {
   const running = hosts.filter((host) => !idle.includes(host));
   const clauses: string[] = [];
   if (running.length > 0) clauses.push(`is running on ${formatList(running)}`);
@@ -267,8 +266,8 @@ function describeCalm({ hosts, idle, unmeasured, evidence: { unit } }: Verdict):
   ];
 }
 
-export function formatVerdictJson(verdict: Verdict): object {
-  const { hosts, findings, notices, evidence, gaps, unmeasured } = verdict;
+export function formatServiceReportJson(report: ServiceReport): object {
+  const { hosts, findings, notices, evidence, gaps, unmeasured } = report;
   const unrecorded = evidence.states
     .filter(({ host }) => !evidence.recorded.includes(host))
     .map(({ host }) => ({
@@ -277,7 +276,7 @@ export function formatVerdictJson(verdict: Verdict): object {
       why: '`runbook-changes install` records it',
     }));
   return {
-    ok: chooseExitCode(verdict) === 0,
+    ok: chooseExitCode(report) === 0,
     nodes: hosts,
     findings,
     notices,

@@ -1,5 +1,5 @@
-// Made-up hosts on which the service `db` has been running for a day, for the tests of the verdict.
-import { formatVerdict, reachVerdict } from '../../host/commands/verdict.ts';
+// Made-up hosts on which the service `db` has been running for a day, for the tests of the report.
+import { formatServiceReport, reportService } from '../../host/commands/service-report.ts';
 import type { Finding } from '../../host/findings/finding.ts';
 import { type Host, inspect, now } from './evidence-hosts.ts';
 
@@ -17,7 +17,7 @@ export function inspectRunning(name: string, { facts = [], activity = [], ...res
 }
 
 export function judgeAll(hosts: Record<string, Host>, found: readonly Finding[] = []) {
-  const verdict = reachVerdict({
+  const report = reportService({
     unit: 'db',
     hosts: Object.keys(hosts),
     examined: Object.entries(hosts).map(([name, host]) => inspectRunning(name, host)),
@@ -25,8 +25,8 @@ export function judgeAll(hosts: Record<string, Host>, found: readonly Finding[] 
     findings: found,
     gaps: [],
   });
-  const codes = verdict.findings.map(({ code }) => code);
-  return { verdict, codes, screen: formatVerdict(verdict, false) };
+  const codes = report.findings.map(({ code }) => code);
+  return { report, codes, screen: formatServiceReport(report, false) };
 }
 
 /** Judges one host, `db-a`, that has printed these rows. */

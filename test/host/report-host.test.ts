@@ -16,7 +16,7 @@ import {
   startedAgo,
   status,
   thrice,
-} from './verdict-hosts.ts';
+} from './report-hosts.ts';
 
 const fault = ['cause-unknown'];
 
@@ -194,14 +194,14 @@ describe('a start that has failed', () => {
   };
 
   test('shows its distinct errors in their order, and not its warnings', () => {
-    const { screen, verdict } = fail([
+    const { screen, report } = fail([
       'db[7]: [Warning] could not raise a limit',
       'db[7]: [ERROR] line 12 is wrong',
       'db[7]: [ERROR] line 13 is wrong',
       'db[7]: [ERROR] Aborting',
     ]);
     expect(screen).toMatch(/Last error ┆ \[ERROR\] line 12 is wrong\n +┆ \[ERROR\] Aborting\n\n/);
-    expect(verdict.findings[0]?.evidence).toContain('Last error: [ERROR] line 12 is wrong');
+    expect(report.findings[0]?.evidence).toContain('Last error: [ERROR] line 12 is wrong');
     expect(screen.match(/Last error/g)).toHaveLength(1);
   });
 

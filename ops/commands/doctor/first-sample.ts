@@ -14,7 +14,7 @@ import { accept, get } from './collect/get.ts';
 const patienceMs = [400, 2_000];
 
 /** Resolves to undefined unless the nodes that answer soon tell the whole state of the cluster. */
-export async function takeFirstGlance(targets: readonly Target[]): Promise<Look | undefined> {
+export async function takeFirstSample(targets: readonly Target[]): Promise<Look | undefined> {
   for (const timeoutMs of patienceMs) {
     const { nodes, silences } = await askWhoAnswers(targets, timeoutMs);
     if (nodes.length + silences.length < targets.length) return undefined;
