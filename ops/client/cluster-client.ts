@@ -5,6 +5,7 @@ import { waitUntil } from '../cli/wait.ts';
 import { isLastingForeign } from './answers/foreign.ts';
 import type { Connection } from './connection.ts';
 import { getPath, send } from './node-api.ts';
+import { RequestFailure } from './request-failure.ts';
 
 const clusterPath = '/api/v1/cluster';
 const pollIntervalMs = 200;
@@ -30,8 +31,7 @@ export function clusterClient({ serving, requireNode }: Connection, avoid?: stri
         return await ask(url);
       } catch (error) {
         // A node that comes and goes may have served a moment ago. It never got the request, so another one can.
-        if (!(error instanceof Failure && error.message.endsWith('connection refused')))
-          throw error;
+        if (!(error instanceof RequestFailure && error.silence === 'refused')) throw error;
         refusal ??= error;
       }
     }

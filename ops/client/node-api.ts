@@ -71,7 +71,7 @@ export async function getMetrics(url: string): Promise<ReadonlyMap<string, numbe
 export async function getText(url: string, path: string, within = timeoutMs): Promise<string> {
   const answer = await call({ url: `${url}${path}`, timeoutMs: within }).catch((error: unknown) => {
     if (!(error instanceof NoAnswer)) throw error;
-    throw new RequestFailure(`GET ${url}${path}`, null, error.message);
+    throw new RequestFailure(`GET ${url}${path}`, null, error.message, { silence: error.kind });
   });
   return accept('GET', url, path, answer);
 }
@@ -94,12 +94,14 @@ export async function send<Body>(
 ): Promise<Body> {
   let answer: Answer | undefined;
   let reason = '';
+  let silence: NoAnswer['kind'];
   await waitUntil(
     async () => {
       answer = await call({ method, url: `${url}${path}`, body, timeoutMs }).catch(
         (error: unknown) => {
           if (!(error instanceof NoAnswer)) throw error;
           reason = error.message;
+          silence = error.kind;
           return undefined;
         },
       );
@@ -108,7 +110,7 @@ export async function send<Body>(
     { timeoutMs: retryForMs, intervalMs: retryIntervalMs },
   );
   const what = `${method} ${url}${path}`;
-  if (answer === undefined) throw new RequestFailure(what, null, reason);
+  if (answer === undefined) throw new RequestFailure(what, null, reason, { silence });
   return JSON.parse(accept(method, url, path, answer)) as Body;
 }
 

@@ -10,8 +10,18 @@ const needed = [
   { protocol: 'UDP', name: 'swim', number: ports.swim },
 ] as const;
 
+export type ClosedPort = {
+  readonly direction: 'ingress' | 'egress';
+  /** The names of the policies that apply, none of which opens it. */
+  readonly policies: readonly string[];
+  readonly text: string;
+};
+
 /** Between pods with these labels. A peer that is given by namespace or address counts as a match. */
-export function closedPorts(policies: readonly NetworkPolicy[], labels: Labels): readonly string[] {
+export function closedPorts(
+  policies: readonly NetworkPolicy[],
+  labels: Labels,
+): readonly ClosedPort[] {
   return (['ingress', 'egress'] as const).flatMap((direction) => {
     const applying = policies.filter(
       ({ spec }) =>
@@ -22,13 +32,14 @@ export function closedPorts(policies: readonly NetworkPolicy[], labels: Labels):
     const rules = applying
       .flatMap(({ spec }) => spec[direction])
       .filter((rule) => admits(rule, labels));
-    const names = applying.map(({ metadata }) => metadata.name).join(', ');
+    const names = applying.map(({ metadata }) => metadata.name);
     return needed
       .filter((port) => !rules.some((rule) => opens(rule, port)))
-      .map(
-        ({ protocol, number }) =>
-          `No ${direction} rule of ${names} allows ${protocol} ${number} between the nodes`,
-      );
+      .map(({ protocol, number }) => ({
+        direction,
+        policies: names,
+        text: `No ${direction} rule of ${names.join(', ')} allows ${protocol} ${number} between the nodes`,
+      }));
   });
 }
 

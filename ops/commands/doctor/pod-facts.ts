@@ -1,4 +1,5 @@
 // What `doctor` knows about a node that is a pod, in place of the facts of a host.
+import type { ClosedPort } from '../../checks/pods/network-policy.ts';
 import type { PodStatus } from '../../checks/pods/read-pod.ts';
 
 export type PodFacts = PodStatus & {
@@ -11,6 +12,7 @@ export type PodFacts = PodStatus & {
   readonly unreached: readonly string[];
   /** What NetworkPolicies forbid between the nodes, one sentence each. */
   readonly closed: readonly string[];
+  readonly closedDirections: readonly ClosedPort['direction'][];
   /** The name that its certificate must have. */
   readonly serverName: string | null;
 };

@@ -38,10 +38,10 @@ export function requireLogs({ source, targetMs }: RestoreRequest, answer: Backup
 }
 
 /** No node is stopped for a restore that would fail on any of them. */
-export function requireTrials(trials: readonly FailedTrial[]): void {
+export function requireTrials({ holders }: ChosenSnapshot, trials: readonly FailedTrial[]): void {
   const [first] = trials;
   if (first === undefined) return;
-  const hasJoinedLater = first.lines.some((line) => line.includes('has no part of'));
+  const hasJoinedLater = !holders.includes(first.node);
   throw new Refusal(`refused: the restore would fail on ${first.node}`, {
     details: first.lines.slice(0, linesMax),
     hint: hasJoinedLater

@@ -171,9 +171,10 @@ function planNewRestore(
 ): Omit<ProcedurePlan<PodTask>, 'title'> {
   const { hosts, backup } = state;
   requirePods(request, state);
-  const { snapshot, cutMs, holders } = requireSnapshot(request.source, backup);
+  const chosen = requireSnapshot(request.source, backup);
   if (backup) requireLogs(request, backup);
-  requireTrials(state.trials);
+  requireTrials(chosen, state.trials);
+  const { snapshot, cutMs, holders } = chosen;
   const record: PodRecord = {
     momentMs: request.targetMs,
     stage: 'begun',

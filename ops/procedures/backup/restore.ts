@@ -139,7 +139,7 @@ function planRestore(
   requireLeftOut(request, state, chosen.nodes);
   requireAllNodes(request, state, chosen);
   if (backup) requireLogs(request, backup);
-  requireTrials(state.trials);
+  requireTrials(chosen, state.trials);
   const nodes = hosts.map(({ node }) => node);
   const { snapshot, cutMs } = chosen;
   const epoch = chooseEpoch(request, hosts, backup);

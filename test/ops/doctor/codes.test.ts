@@ -1,4 +1,4 @@
-// Every code has a section that says how to mend it, and a cause that proves it.
+// Every code has a section that says how to fix it, and a cause that proves it.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { codes as printed } from '../../../ops/commands/doctor/codes.ts';

@@ -11,7 +11,9 @@ const closed = (...specs: object[]) =>
       }),
     ),
     { app: 'db' },
-  ).map((line) => line.replace(/No (\w+) .* allows (\w+) .*/, '$1 $2'));
+  ).map(({ direction, text }) =>
+    text.replace(RegExp(`No (${direction}) .* allows (\\w+) .*`), '$1 $2'),
+  );
 const both = ['ingress TCP', 'ingress UDP'];
 const where = (operator: string, ...values: string[]) => ({
   podSelector: { matchExpressions: [{ key: 'app', operator, values }] },

@@ -13,7 +13,8 @@ export function findPolicyChanges({ policies, members, now }: Facts): readonly P
     const selected = members.filter(({ uid, labels }) => uid && selects(spec.podSelector, labels));
     const closed = selected
       .flatMap(({ labels }) => closedPorts(policies, labels))
-      .filter((text) => text.split(/,? /).includes(metadata.name));
+      .filter((port) => port.policies.includes(metadata.name))
+      .map(({ text }) => text);
     const write = findLastWrite(metadata, [['spec']]);
     const at = write.at ?? metadata.creationTimestamp;
     if (selected.length === 0 || !(closed.length > 0 || isRecent(at, now))) return [];

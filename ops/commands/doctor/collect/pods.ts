@@ -53,6 +53,7 @@ export async function collectPods(
       statesWithLog.includes(facts.state) ? readLog(set, node, miss) : [],
     ]);
     if (typeof unreached === 'string') miss({ what: 'the UDP connections', why: unreached });
+    const closed = pod === undefined ? [] : closedPorts(policies, pod.metadata.labels);
     return {
       id: node,
       url,
@@ -67,7 +68,8 @@ export async function collectPods(
         claimSize: claimSizes.get(`data-${node}`) ?? null,
         replicas: spec.replicas,
         unreached: typeof unreached === 'string' ? [] : unreached,
-        closed: pod === undefined ? [] : closedPorts(policies, pod.metadata.labels),
+        closed: closed.map(({ text }) => text),
+        closedDirections: [...new Set(closed.map(({ direction }) => direction))],
         serverName: process.env['ENGRAM_TLS_SERVER_NAME'] || null,
       },
     };

@@ -11,15 +11,15 @@ export function checkPodNetwork(facts: Facts): readonly Finding[] {
   // Not every network enforces policies, so a closed port is only critical if packets are really lost.
   const severity = lostGossip.length > 0 ? 'critical' : 'warning';
   const policy = finding('pod-policy-blocks', severity, null, {
-    evidence: [...closed, `Closed directions: ${listDirections(closed).join(' ')}`],
+    evidence: [...closed, `Closed directions: ${listDirections(facts).join(' ')}`],
     command: 'kubectl describe networkpolicy',
   });
   return [policy, ...lostGossip];
 }
 
-function listDirections(closed: readonly string[]): readonly string[] {
-  return ['ingress', 'egress'].filter((direction) =>
-    closed.some((sentence) => sentence.startsWith(`No ${direction} `)),
+function listDirections({ nodes }: Facts): readonly string[] {
+  return (['ingress', 'egress'] as const).filter((direction) =>
+    nodes.some(({ pod }) => pod?.closedDirections.includes(direction)),
   );
 }
 

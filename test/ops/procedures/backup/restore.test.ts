@@ -194,7 +194,7 @@ describe('a refusal has the hint that fits its cause', () => {
     ['a failure without advice', trial('Permission denied'), /hint: fix that on db-b/],
     [
       'a node that has joined later',
-      trial('`db-b` has no part of `snap_1`', 'rename'),
+      { ...trial('in any words', 'rename'), backup: makeBackup({ holders: ['db-a', 'db-c'] }) },
       /hint: db-b held no data.*--without/,
     ],
   ])('%s', (_, state, expected) => {
