@@ -48,6 +48,11 @@ export class Refusal extends Failure {
   ) {
     super('check-failed', message, more);
   }
+
+  /** The message without its first word, for use in another sentence. */
+  get reason(): string {
+    return this.message.slice(this.message.indexOf(': ') + 2);
+  }
 }
 
 /** The failure as text for a terminal. */

@@ -93,10 +93,13 @@ async function readOthers(connection: Connection, except: string): Promise<reado
   const { environment } = connection;
   const nodes = (await listNodes(connection)).filter((node) => node !== except);
   const read = await Promise.all(
-    nodes.map((node) => readTls({ node, environment }).catch(describeReason)),
+    nodes.map((node) =>
+      readTls({ node, environment }).catch((error) =>
+        error instanceof Refusal ? error.reason : describeReason(error),
+      ),
+    ),
   );
-  for (const one of read)
-    if (typeof one === 'string') process.stderr.write(`note: ${one.replace(/^refused: /, '')}\n`);
+  for (const one of read) if (typeof one === 'string') process.stderr.write(`note: ${one}\n`);
   const { ca } = currentAccess();
   const trust =
     ca === undefined

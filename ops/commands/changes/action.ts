@@ -99,7 +99,7 @@ async function requireSpare(
     throw new Refusal(
       `refused: this acts on ${node} at once, and the majority may need that node`,
       {
-        details: [error.message.replace(/^refused: /, ''), ...error.details],
+        details: [error.reason, ...error.details],
         hint: 'bring the other nodes back first; `changes revert ID --dry-run` prints the commands, should you decide to run them yourself',
       },
     );

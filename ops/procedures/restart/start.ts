@@ -56,7 +56,7 @@ export function planStart(request: StartRequest, survey: DiskSurvey): Start {
   if (refusals[0] && !request.acceptsLoss) throw refusals[0];
   const notes = [
     ...first.map((node) => `${node} has newer writes than ${own.node}, so it is started first`),
-    ...refusals.map(({ message }) => message.replace('refused:', 'accepted with --accept-loss:')),
+    ...refusals.map(({ reason }) => `accepted with --accept-loss: ${reason}`),
     ...(certain.length === 0 ? listLosses('last').slice(0, 1).map(describeDoubt) : []),
     ...(survey.led.includes(catalog) ? [] : survey.nodes.flatMap(describeUnread)),
   ];
