@@ -4,9 +4,10 @@ import { globSync } from 'node:fs';
 import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import ownManifest from '../package.json' with { type: 'json' };
+import { guides } from '../runner/index.ts';
 import { bundlePackage } from './bundle/package.ts';
-import { runnerGuides, runnerPackage, toRunnerPage } from './bundle/runner-manual.ts';
 
+const runnerPackage = 'runbook-runner';
 const root = resolve(import.meta.dirname, '..');
 const target = resolve(process.argv[2] ?? join(root, 'dist/runner'));
 
@@ -17,6 +18,9 @@ const copiedFiles = [
   'lab/outer/Containerfile',
   'examples/standard',
   'deployments/systemd/runbook-receiver@.service',
+  // These are the pages that `runbook explain` prints.
+  ...guides.map((path) => `content/${path}.md`),
+  'content/reference/errors/*/*.md',
 ];
 
 /** The keys of package.json that both packages share. The release workflow adds `repository`. */
@@ -47,7 +51,6 @@ await write('package.json', formatJson(manifest));
 await write('README.md', await read('runner/README.md'));
 for (const path of globSync(copiedFiles, { cwd: root }))
   await cp(join(root, path), join(target, path), { recursive: true });
-await writeManual();
 await writeSchemas();
 await bundlePackage({
   root,
@@ -55,13 +58,6 @@ await bundlePackage({
   packageName: runnerPackage,
   hasEngram: false,
 });
-
-/** Writes the pages that `runbook explain` prints. */
-async function writeManual(): Promise<void> {
-  const diagnostics = globSync('reference/errors/*/*.md', { cwd: join(root, 'content') });
-  for (const path of [...runnerGuides, ...diagnostics.map((file) => file.replace(/\.md$/, ''))])
-    await write(`content/${path}.md`, toRunnerPage(path, await read(`content/${path}.md`)));
-}
 
 async function writeSchemas(): Promise<void> {
   for (const path of globSync('public/schemas/{check,lab,run-report,vacuity}-*', { cwd: root })) {

@@ -11,7 +11,6 @@ const command = new Command('npm run screenshots --')
     'Retake the pictures of the manual. Run `npm run build` and `npm run preview` first.',
   )
   .argument('[url]', 'address of the site', 'http://localhost:4321')
-  .option('--writer', 'take the picture of "Write your first runbook" instead, after its step 3')
   .parse();
 const site = String(command.processedArgs[0]).replace(/\/$/, '');
 const root = join(import.meta.dirname, '..');
@@ -19,7 +18,7 @@ const demoFile = 'src/assets/demo.json';
 
 const browser = await chromium.launch({ executablePath: chromiumPath });
 try {
-  await (command.opts()['writer'] ? takeFirstRunbook() : takeIncident());
+  await takeIncident();
 } finally {
   await browser.close();
 }
@@ -41,16 +40,6 @@ async function takeIncident(): Promise<void> {
     await scrollToHeading(page, 'Find the cause');
     await savePicture(page, file);
   }
-}
-
-async function takeFirstRunbook(): Promise<void> {
-  const page = await openPage(
-    '/operations/cluster-management/my-first-runbook/?NODE=db-a',
-    760,
-    800,
-  );
-  await scrollToHeading(page, 'Find the cause');
-  await savePicture(page, 'src/assets/screenshots/first-runbook.png');
 }
 
 async function openPage(path: string, width: number, height: number): Promise<Page> {

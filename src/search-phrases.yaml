@@ -411,7 +411,8 @@
 /guides/write-a-runbook/: >-
   link an alert to my page; add a new runbook; create a page; my first runbook; start a new page; runbook template;
   document a procedure; tutorial for writers; preview a page in the browser; dev server; see a page as readers will; add
-  an alert with its page; what makes a good runbook; contribute a page
+  an alert with its page; what makes a good runbook; contribute a page; install the package; runbook init; use it in our
+  own repository; editor support; VS Code extension; language server and completion; use it without Engram
 /guides/runbook-format/: >-
   front matter of a page; mark a command as destructive; attributes of a code block; add a warning to a step; syntax of
   a runbook; name a step; skip a step; required keys of the front matter; sections and headings of a page; code block
@@ -425,7 +426,9 @@
   check the output of a command; output changes every time; ignore a timestamp; match JSON; wildcard in expected output;
   capture a value from output; pass a value on to a later step; placeholder for a number; lines in any order; match only
   part of the output; text that must be absent; compare JSON fields; jq filter; regular expression; expect a failure or
-  an exit code; check standard error; limit the duration of a step; expect block
+  an exit code; check standard error; limit the duration of a step; expect block; make a step retry; retry a step until
+  it passes; wait in a runbook; poll; timeout of a step; run a step in the background; start a server or port-forward
+  for later steps; instead of sleep; result must stay the same; within and every
 /guides/decisions/: >-
   branch on the output; if else in a page; write a table of causes; manual step; loop over hosts; repeat a step for
   every node; row of a table; go to another page from a table; step without a command; something the reader does by
@@ -433,8 +436,9 @@
   refuses
 /guides/parameters/: >-
   pass a variable to a page; use the alert's labels; default value; input field; optional parameter; required field;
-  validate a value with a pattern; choices for a field; secret parameter; mask a password or token in a step;
-  fill in the node from the alert
+  validate a value with a pattern; choices for a field; secret parameter; mask a password or token in a step; fill in
+  the node from the alert; reuse text on several pages; one page for two platforms; include a snippet; repeated
+  paragraph; shared section; tabs for systemd and Kubernetes
 /guides/scenarios/: >-
   test my page; break the cluster in a test; write a test for a runbook; Cause and Outcome; run one scenario; meaning of
   fixed, mitigated, handed over, missed and harm; unproved step or row; step is marked not tested; debug a failed
@@ -442,51 +446,39 @@
 /guides/undo/: >-
   add a rollback to a step; write an undo; reverse a step; step has no undo; undo block; change that cannot be undone in
   a page; test an undo
-/guides/waiting-and-background/: >-
-  make a step retry; retry a step until it passes; wait in a runbook; poll; timeout of a step; run a step in the
-  background; start a server or port-forward for later steps; instead of sleep; result must stay the same; within and
-  every
-/guides/tabs-and-shared-sections/: >-
-  reuse text on several pages; one page for two platforms; include a snippet; repeated paragraph; shared section; tabs
-  for systemd and Kubernetes
-/guides/updating-samples/: >-
-  expected output is out of date; refresh the expected output; my page fails after an output change; rewrite samples
-  automatically; accept changed output; record the output of a step; runbook update
-/guides/publish-the-site/: >-
-  preview my page; build the docs; deploy the documentation
 /guides/secure-a-cluster/: >-
   401 Unauthorized; invalid API key; 403 Forbidden; authentication failed; lost my key; TLS handshake failed; security
   hardening; require authentication; turn on HTTPS; encrypt traffic in transit; anyone can access the API; lock it down;
   access control; permissions of a key; enable rate limiting; open-without-keys
 /guides/test-an-edit/: >-
   tests take too long; rerun only what I changed; quick check after a small edit; which scenarios must run again; page
-  is outdated or not tested after my edit; commit the record; check the options of my commands
+  is outdated or not tested after my edit; commit the record; check the options of my commands; expected output is out
+  of date; refresh the expected output; my page fails after an output change; rewrite samples automatically; accept
+  changed output; record the output of a step; runbook update
 /guides/fixtures/: >-
   prepare a test system; set up and tear down before and after a test; test data; start a container or database for the
   tests; shared setup of scenarios
 /guides/audit/: >-
   page did harm; audit fails; undeclared change; declare what a step changes; page touched another file; prove undos,
-  reboots and interruptions
-/guides/vacuity/: >-
-  test always passes; scenario passes without the page; weak assertion; control run; expectation checks nothing
-/guides/use-it-anywhere/: >-
-  install the package; runbook init; use it in our own repository; editor support; VS Code extension; language server
-  and completion; run a page on staging or production; target over ssh; use it without Engram
+  reboots and interruptions; test always passes; scenario passes without the page; weak assertion; control run;
+  expectation checks nothing
 /guides/existing-runbooks/: >-
   convert our wiki pages; migrate old runbooks; alerts without a page; check runbook_url links; baseline of findings;
   import cram tests
 /guides/your-own-system/: >-
   test against our own service; disposable test machines; first lab
 /guides/labs/: >-
-  lab.yml; test hosts from an Ansible playbook; install packages on test machines; inject a fault in a lab
-/guides/real-machines/: >-
-  tests need root or sudo; run the tests in Docker or Podman; run on macOS; privileged container
+  lab.yml; test hosts from an Ansible playbook; install packages on test machines; inject a fault in a lab; tests need
+  root or sudo; run the tests in Docker or Podman; run on macOS; privileged container
 /guides/set-up-ci/: >-
   test pages in a pull request; shard the tests over parallel jobs; exit codes of a run; pre-commit hook; workflow file
-/guides/reports/: >-
-  JUnit, TAP or JSON report; secrets in a report; cache test results; skip unchanged tests; flaky test
 /guides/starlight-plugin/: >-
-  add the plugin to our Astro site; translate a page; site in another language; publish our own runbooks
+  add the plugin to our Astro site; translate a page; site in another language; publish our own runbooks; preview my
+  page; build the docs; deploy the documentation
+/reference/reports/: >-
+  JUnit, TAP or JSON report; secrets in a report; cache test results; skip unchanged tests; flaky test
+/guides/step-through/: >-
+  run a page on staging or production; target over ssh
 /reference/specification/: >-
   MTTR; MTTD; mean time to resolve; mean time to detect; success metrics; definition of done; what has not been tested;
   where are the shell scripts; docs/operations

@@ -60,47 +60,33 @@ export function sidebar(root: string) {
   ];
   const operators = [
     { label: 'Try an incident', link: '/try-an-incident/' },
-    ...take('follow-a-runbook how-engram-works read-the-evidence training'),
-    folded(
-      'More about Engram',
-      take(`when-things-fail snapshots-and-restores releases what-cannot-be-undone
-        a-healthy-host secure-a-cluster`),
-    ),
-    folded(
-      'More tools',
-      take('step-through what-changed change-a-host diagnose-alerts assistants load-tests'),
-    ),
+    ...take('follow-a-runbook how-engram-works what-cannot-be-undone'),
+    folded('More about Engram', take('secure-a-cluster change-a-host load-tests test-cluster')),
+    folded('More tools', take('step-through read-the-evidence diagnose-alerts assistants')),
   ];
   const writers = [
-    ...take('write-a-runbook runbook-format expectations decisions scenarios test-an-edit'),
-    folded(
-      'More about pages',
-      take('parameters sql-steps undo waiting-and-background tabs-and-shared-sections'),
-    ),
-    folded('More about tests', take('fixtures audit updating-samples vacuity')),
-    folded(
-      'Your own project',
-      take(`use-it-anywhere existing-runbooks standard-alerts your-own-system kubernetes
-        starlight-plugin`),
-    ),
+    ...take('write-a-runbook your-own-system'),
+    folded('Write pages', take('runbook-format expectations parameters decisions undo sql-steps')),
+    folded('Test pages', take('scenarios fixtures labs audit drills test-an-edit')),
+    folded('Other ways to begin', take('existing-runbooks standard-alerts kubernetes')),
   ];
   const ownersOfCi = [
-    ...take('set-up-ci real-machines reports drills publish-the-site'),
+    ...take('set-up-ci starlight-plugin'),
     { label: 'Status of the runbooks', link: '/status/' },
   ];
   const reference = [
-    ...take('glossary specification benchmarks'),
-    folded('The operator’s tools', take('engram-ops measurements validation incidents receiver')),
-    folded('An Engram node', take('node-config metrics http-api')),
+    ...take('engram-glossary glossary specification benchmarks'),
+    folded(
+      'The operator’s tools',
+      take('engram-ops evidence measurements validation incidents receiver'),
+    ),
+    folded('An Engram node', take('a-healthy-host node-config metrics http-api conformance')),
     folded(
       'The runner and the site',
-      take(`runbook-cli runbook-config errors decision-rules scenario-keys audit-rules
-        starlight-plugin-options`),
+      take(`page-keys decision-rules runbook-cli runbook-config errors reports import-rules
+        standard-pages starlight-plugin-options site-address`),
     ),
-    folded(
-      'Test systems',
-      take('labs lab-file test-cluster faults histories test-on-kubernetes conformance'),
-    ),
+    folded('Tests', take('scenario-keys audit-rules lab-file faults histories')),
     ...takeRest('reference/'),
   ];
   return [

@@ -44,9 +44,9 @@ export const siteOptions = {
   offline: {
     pages: [
       '{index,runbooks}.html',
-      '{alerts,status,operations,reference/doctor,reference/glossary}/**/index.html',
-      'guides/{follow-a-runbook,secure-a-cluster,how-engram-works}/index.html',
-      'guides/{when-things-fail,snapshots-and-restores,releases,a-healthy-host,what-cannot-be-undone}/index.html',
+      '{alerts,status,operations,reference/doctor}/**/index.html',
+      'reference/{glossary,engram-glossary,a-healthy-host}/index.html',
+      'guides/{follow-a-runbook,secure-a-cluster,how-engram-works,what-cannot-be-undone}/index.html',
     ],
     // The pictures of the drills.
     exclude: ['_astro/engram-*.webp'],

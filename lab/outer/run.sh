@@ -24,7 +24,7 @@ Examples:
   $ runbook-lab container -- bash
 
 Exit codes: that of the command; 2 a mistake in the arguments, 3 no container.
-Manual: runbook explain real-machines
+Manual: runbook explain labs
 END
 }
 

@@ -47,7 +47,7 @@ export async function chooseKubernetes(): Promise<Place> {
   }
   const reason = await whyNoContainers();
   const advice = `were not run on Kubernetes. The lab cannot make a cluster: ${reason}
-  To use your own, set RUNBOOK_KUBE_CONTEXT: see content/guides/test-on-kubernetes.md`;
+  To use your own, set RUNBOOK_KUBE_CONTEXT: see content/guides/test-cluster.md`;
   return { obstacles: reason === undefined ? [] : [{ tag: 'kubernetes', advice }], run };
 }
 

@@ -10,14 +10,14 @@ import { planRuns } from '../../runner/plan/plan-run.ts';
 import { formatDiagnostic } from '../../runner/results/report/code-frame.ts';
 import { runPlans } from '../support/run-plan.ts';
 
-const folder = join(import.meta.dirname, '../../content/guides');
+const folder = join(import.meta.dirname, '../../content');
 const guides = [
-  'runbook-format',
-  'expectations',
-  'waiting-and-background',
-  'parameters',
-  'decisions',
-  'undo',
+  'guides/runbook-format',
+  'guides/expectations',
+  'guides/parameters',
+  'guides/decisions',
+  'guides/undo',
+  'reference/page-keys',
 ] as const;
 
 const kinds = ['runs', 'fails', 'wrong', 'needs-cluster'] as const;

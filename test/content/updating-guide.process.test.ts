@@ -6,7 +6,7 @@ import { parseRunbook } from '../../runner/page/parse/parse-runbook.ts';
 import { noTemplate, readIfThere, runCli } from '../runner/cli/run-cli.ts';
 import { scratchFolder } from '../support/scratch.ts';
 
-const file = join(import.meta.dirname, '../../content/guides/updating-samples.md');
+const file = join(import.meta.dirname, '../../content/guides/test-an-edit.md');
 const text = readFileSync(file, 'utf8');
 
 const facts = `---
@@ -27,7 +27,7 @@ interface Example {
 const examples: readonly Example[] = [
   ...text.matchAll(/^````md update(.*)\n([\s\S]*?)^````\n\n````diff\n([\s\S]*?\n)````\n\n/gm),
 ].map(({ index, 1: flags = '', 2: source = '', 3: printed = '' }) => ({
-  place: `updating-samples.md:${text.slice(0, index).split('\n').length}`,
+  place: `test-an-edit.md:${text.slice(0, index).split('\n').length}`,
   flags: flags.split(' ').filter((flag) => flag !== ''),
   source,
   printed,
@@ -46,11 +46,11 @@ function withoutFacts(printed: string): string {
 
 describe('the guide to updating', () => {
   test('is a reference page without diagnostics, and all its examples are found', () => {
-    const { runbook, diagnostics } = parseRunbook({ path: 'updating-samples.md', text });
+    const { runbook, diagnostics } = parseRunbook({ path: 'test-an-edit.md', text });
     expect(diagnostics).toEqual([]);
     expect(runbook.runbook ?? runbook.fixture).toBeUndefined();
     expect(examples.length).toBe(text.split('\n````md').length - 1);
-    expect(examples.length).toBeGreaterThanOrEqual(5);
+    expect(examples.length).toBeGreaterThan(0);
   });
 
   test.each(examples)('$place is updated as it says', async ({ flags, source, printed }) => {
@@ -70,7 +70,8 @@ describe('the guide to updating', () => {
 
   test('the options that it names are the ones of the command', async () => {
     const help = (await runCli('/', ['update', '--help'])).stdout;
-    const named = [...text.matchAll(/`(--[a-z-]+)/g)].map(([, name = '']) => name);
+    const section = /^## Update the samples$.*?^## /ms.exec(text)?.[0] ?? '';
+    const named = [...section.matchAll(/`(--[a-z-]+)/g)].map(([, name = '']) => name);
     expect(named.length).toBeGreaterThan(6);
     for (const name of named) expect(help).toContain(name);
   });

@@ -39,7 +39,7 @@ const narrow = (text: string): string => text.replaceAll(/^([> ]) +(\d*) *│/gm
 const lineZero = /^ {2}0 │.*\n/m;
 
 test('the example of the guide to vacuity is vacuous in the words below it', async () => {
-  const guide = readFileSync(join(import.meta.dirname, '../../content/guides/vacuity.md'), 'utf8');
+  const guide = readFileSync(join(import.meta.dirname, '../../content/guides/audit.md'), 'utf8');
   const [, source = '', below = ''] =
     /^````md vacuous\n([\s\S]*?)^````\n\n```text\n([\s\S]*?)^```$/m.exec(guide) ?? [];
   const folder = await scratchFolder({

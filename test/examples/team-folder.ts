@@ -4,15 +4,19 @@ import { delimiter, join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { expect, onTestFinished } from 'vitest';
 import { lab, labEnv } from '../lab/lab.ts';
+import { packRunner } from '../support/pack-runner.ts';
 import { scratchFolder } from '../support/scratch.ts';
 
 export const root = resolve(import.meta.dirname, '../..');
 
+/** The examples are written for `engram-runbooks`. An empty folder gets `runbook-runner`, as in the guides. */
 export async function teamFolder(example?: string) {
   const [folder, bin] = [await scratchFolder(), await scratchFolder()];
   const filter = (path: string) => !/\/(?:node_modules|dist|\.runbook|\.astro)$/.test(path);
-  if (example) await cp(join(root, 'examples', example), folder, { recursive: true, filter });
-  await execa('npm', ['pack', '--silent', '--pack-destination', folder], { cwd: root });
+  if (example) {
+    await cp(join(root, 'examples', example), folder, { recursive: true, filter });
+    await execa('npm', ['pack', '--silent', '--pack-destination', folder], { cwd: root });
+  } else await packRunner(folder);
   await symlink(process.execPath, join(bin, 'node'));
   const others = `${process.env['PATH']}`
     .split(delimiter)

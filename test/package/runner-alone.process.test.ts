@@ -7,6 +7,7 @@ import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { guideSteps } from '../repo/guide-steps.ts';
+import { packRunner } from '../support/pack-runner.ts';
 import { scratchFolder } from '../support/scratch.ts';
 
 const root = resolve(import.meta.dirname, '../..');
@@ -52,9 +53,7 @@ async function runbook(...args: readonly string[]) {
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'runbooks-package-'));
   cache = join(folder, 'cache');
-  const build = join(folder, 'build');
-  await execa(process.execPath, ['scripts/bundle-runner.ts', build], { cwd: root });
-  tarball = (await execa('npm', ['pack', '--silent', build], { cwd: folder })).stdout.trim();
+  tarball = await packRunner(folder);
   await writeFile(join(folder, 'package.json'), '{ "private": true, "type": "module" }\n');
   // It brings all that it needs: an installation that asked a registry for more would fail here.
   await execa('npm', ['install', '--offline', '--no-audit', '--no-fund', `./${tarball}`], {

@@ -4,7 +4,10 @@ import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { kindsOfFault } from '../../ops/commands/fault/kinds/all.ts';
 
-const guide = readFileSync(resolve(import.meta.dirname, '../../content/guides/faults.md'), 'utf8');
+const guide = readFileSync(
+  resolve(import.meta.dirname, '../../content/reference/faults.md'),
+  'utf8',
+);
 
 test('every kind of fault has a section in the guide, and every section is of a kind', () => {
   const sections = [...guide.matchAll(/^### (.+)$/gm)].map((match) => match[1]);

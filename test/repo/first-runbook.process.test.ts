@@ -1,5 +1,5 @@
 // @module-tag full
-// The first guide, followed literally in a copy of the project.
+// The section of CONTRIBUTING.md about a new runbook, followed literally in a copy of the project.
 import { existsSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -20,7 +20,7 @@ test('its page passes on a cluster and is in the sidebar, and its alert passes t
   await execa({ cwd: project })`cp -p --parents ${files} ${copy}`;
   symlinkSync(join(project, 'node_modules'), join(copy, 'node_modules'));
   const run = execa({ cwd: copy, env: { ENGRAM_OPS_HOME: await scratchFolder() } });
-  const guide = readFileSync(join(copy, 'content/guides/write-a-runbook.md'), 'utf8');
+  const guide = readFileSync(join(copy, 'CONTRIBUTING.md'), 'utf8');
   for (const [, commands = ''] of guide.matchAll(/^```sh\n(.*?)^```/gms))
     await run('sh', ['-ec', commands]);
   const report = JSON.parse(readFileSync(join(copy, '.runbook/report.json'), 'utf8'));

@@ -127,7 +127,7 @@ test('the site gets the versions that the plugin is tested with', () => {
   expect(Object.entries(devDependencies).map((entry) => entry.join('@'))).toEqual(
     expect.arrayContaining(sitePackages),
   );
-  expect(readFileSync(join(root, 'content/guides/your-own-system.md'), 'utf8')).toContain(
+  expect(readFileSync(join(root, 'content/guides/write-a-runbook.md'), 'utf8')).toContain(
     sitePackages.join(' '),
   );
 });

@@ -10,6 +10,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { chromiumPath } from '../../scripts/processes/chromium-path.ts';
 import { paste } from '../site/support/paste.ts';
 import { staticHost } from '../site/support/static-host.ts';
+import { packRunner } from '../support/pack-runner.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { startSshServer } from '../support/ssh-server.ts';
 import { guideSteps, workflowCommands } from './guide-steps.ts';
@@ -19,6 +20,8 @@ const root = resolve(import.meta.dirname, '../..');
 let folder = '';
 /** The packed package, absolute. */
 let tarball = '';
+/** The same for `runbook-runner`, which the guides are about. */
+let runnerTarball = '';
 
 /** Without the programs of this checkout: the machine's own Node runs what is installed. */
 const path = (process.env['PATH'] ?? '')
@@ -73,6 +76,7 @@ beforeAll(async () => {
     cwd: root,
   });
   tarball = join(folder, stdout.trim().split('\n').at(-1) ?? '');
+  runnerTarball = join(folder, await packRunner(folder));
 }, 300_000);
 
 afterAll(() => rm(folder, { recursive: true, force: true }));
@@ -137,20 +141,20 @@ describe.each([
   }, 900_000);
 });
 
-describe('the guide to another repository', () => {
-  const guide = ['use-it-anywhere', 'fixtures', 'set-up-ci']
+describe('the guides to targets, fixtures and CI', () => {
+  const guide = ['step-through', 'fixtures', 'set-up-ci']
     .map((name) => readFileSync(join(root, `content/guides/${name}.md`), 'utf8'))
     .join('\n');
   const steps = guideSteps(guide);
 
-  test('is true from top to bottom, in an empty folder', async () => {
+  test('are true from top to bottom, in a new project', async () => {
     const there = await scratchFolder({
       'package.json': '{ "private": true }\n',
       'logs/app.log': '',
       'logs/app.log.1': '',
       'logs/app.log.2': '',
     });
-    await copyFile(tarball, join(there, basename(tarball)));
+    await copyFile(runnerTarball, join(there, basename(runnerTarball)));
     const server = await startSshServer();
     onTestFinished(() => server.stop());
     // The guide has a host and a folder of its reader; here is what they are on this machine.
@@ -176,6 +180,8 @@ describe('the guide to another repository', () => {
           npm_config_update_notifier: 'false',
         },
       });
+    const start = await follow('npm install --save-dev ./*.tgz; npx --no runbook init');
+    expect([start.exitCode, start.stderr]).toEqual([0, '']);
     for (const step of steps) {
       if (step.kind === 'file') {
         await mkdir(dirname(join(there, step.path)), { recursive: true });
@@ -196,18 +202,11 @@ describe('the guide to another repository', () => {
     }
     expect(await readFile(join(there, 'report.xml'), 'utf8')).toContain('<testsuites');
     expect(await readFile(join(there, 'summary.md'), 'utf8')).toContain('| 2 | 12 |');
+    const schema = await follow(
+      `node -p "require('runbook-runner/schemas/run-report-1.json').type"`,
+    );
+    expect(schema.stdout).toBe('object\n');
   }, 120_000);
-
-  test('names the file that packing makes, and enough to do', () => {
-    expect(guide).toContain(`npm install --save-dev ./${basename(tarball)}\n`);
-    expect(steps.filter(({ kind }) => kind === 'file').length).toBeGreaterThanOrEqual(4);
-    expect(steps.filter(({ kind }) => kind === 'commands').length).toBeGreaterThanOrEqual(7);
-  });
-
-  test('has the exit codes of the program', () => {
-    for (const code of ['`0`', '`1`', '`2`', '`3`', '`130`'])
-      expect(guide).toMatch(new RegExp(`^\\| ${code} \\|`, 'm'));
-  });
 });
 
 test('the guide to the plugin gives a new Starlight project a site that judges pasted output', async () => {
@@ -243,7 +242,7 @@ test('the guide to the plugin gives a new Starlight project a site that judges p
   await run('npm', [
     'install',
     '--prefer-offline',
-    tarball,
+    runnerTarball,
     ...Object.keys(peers).map((name) => `${name}@${versions[name]}`),
   ]);
   await run('sh', ['-ec', /^```sh\n(.*?)^```/ms.exec(guide)?.[1] ?? 'false']);

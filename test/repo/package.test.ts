@@ -67,10 +67,13 @@ test(
 
 test('all pages that ask for a Node ask for the same one', () => {
   const oldest = facts.engines.node.replace('>=', '');
-  for (const page of ['README.md', 'runner/README.md', 'content/guides/use-it-anywhere.md']) {
+  const listAsked = (page: string) => {
     const text = readFileSync(join(root, page), 'utf8');
-    const asked = [...text.matchAll(/Node (\d+(?:\.\d+)?)/g)].map(([, version]) => version);
-    expect([page, ...new Set(asked)]).toEqual([page, oldest]);
-  }
+    return [...new Set(text.match(/(?<=Node )\d+(?:\.\d+)?/g))];
+  };
+  for (const page of ['README.md', 'runner/README.md'])
+    expect([page, ...listAsked(page)]).toEqual([page, oldest]);
+  // The tutorial first names the Node that Astro needs.
+  expect(listAsked('content/guides/write-a-runbook.md')).toEqual(['22.23', oldest]);
   expect(existsSync(join(root, 'LICENSE'))).toBe(true);
 });

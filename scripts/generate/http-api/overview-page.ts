@@ -29,7 +29,7 @@ head:
 A node serves the API on port 7432. Request bodies are JSON; a field or parameter that is not listed is refused. Responses may gain fields, so ignore those that you do not know. Timestamps are in UTC, as in \`2026-01-05T10:00:00.004Z\`.
 A test sends every example to a running cluster and compares the fields of the response with those shown. Where a request needs an id from an earlier response, both examples show the same id.
 
-The same contract is published as [OpenAPI 3.1](/openapi.json). To see how much of it a server has, [run \`engram-ops conformance\`](/guides/conformance/).
+The same contract is published as [OpenAPI 3.1](/openapi.json). To see how much of it a server has, [run \`engram-ops conformance\`](/reference/conformance/).
 
 ${common()}
 ${limits()}

@@ -11,6 +11,20 @@ test('every guide that is listed can be read', async () => {
   }
 });
 
+test.each([
+  ['use-it-anywhere', 'write-a-runbook'],
+  ['tabs-and-shared-sections', 'parameters'],
+  ['waiting-and-background', 'expectations'],
+  ['updating-samples', 'test-an-edit'],
+  ['vacuity', 'audit'],
+  ['real-machines', 'labs'],
+  ['training', 'drills'],
+  ['what-changed', 'read-the-evidence'],
+])('the earlier name %s prints the guide %s', async (earlier, name) => {
+  const { stdout } = await runCli('/', ['explain', name]);
+  expect(await runCli('/', ['explain', earlier])).toEqual({ exitCode: 0, stdout, stderr: '' });
+});
+
 test('the code of a diagnostic leads to its meaning and how to fix it', async () => {
   const { exitCode, stdout } = await runCli('/', ['explain', 'parse/unclosed-fence']);
   expect(exitCode).toBe(0);

@@ -115,6 +115,6 @@ export const incidentQueries: readonly SearchQuery[] = [
   ['turn on authentication', 'secure-a-cluster'],
   ['EngramNdoeDown', 'unplanned-node-failure'],
   ['[FIRING:1] EngramMajorityLost prod critical', 'majority-lost'],
-  ['host the docs on github pages', 'publish-the-site'],
+  ['host the docs on github pages', 'starlight-plugin'],
   ['run a ycsb workload', 'load-tests'],
 ];

@@ -1,5 +1,5 @@
 // `runbook explain`: prints the pages of the documentation, which are included in the package.
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import pc from 'picocolors';
 import { UserError } from '../../../errors.ts';
@@ -21,22 +21,20 @@ export async function explainCommand(subject: string | undefined, io: Io): Promi
 interface Page {
   readonly title: string;
   readonly description: string;
+  /** The names of the pages that have moved into this one. */
+  readonly earlierNames: readonly string[];
   /** Markdown without front matter. */
   readonly text: string;
 }
 
-/** The package `runbook-runner` lacks the guides that need this repository. */
-function listShippedGuides(): readonly string[] {
-  return guides.filter((path) => existsSync(join(manualFolder, `${path}.md`)));
-}
-
 function read(subject: string): Page {
-  const shipped = listShippedGuides();
-  const guide = shipped.find((path) => basename(path) === subject);
+  const guide = guides.find((path) => basename(path) === subject);
   const codes = diagnosticCodes();
   if (guide !== undefined) return readPage(guide);
   if (codes.includes(subject)) return readPage(`reference/errors/${subject}`);
-  const near = closestWord(subject, [...shipped.map((path) => basename(path)), ...codes]);
+  const moved = guides.map(readPage).find(({ earlierNames }) => earlierNames.includes(subject));
+  if (moved !== undefined) return moved;
+  const near = closestWord(subject, [...guides.map((path) => basename(path)), ...codes]);
   throw new UserError(
     `Unexpected subject \`${subject}\`, expected a guide or a diagnostic code`,
     near === undefined ? '`runbook explain` lists the guides' : `did you mean \`${near}\`?`,
@@ -60,15 +58,16 @@ function readPage(path: string): Page {
   return {
     title: field('title'),
     description: field('description'),
+    // The field is a list such as `[/guides/vacuity/, /guides/training/]`.
+    earlierNames: field('redirectFrom').match(/(?<=\/guides\/)[a-z-]+/g) ?? [],
     text,
   };
 }
 
 function listGuides(io: Io): string {
   const { bold, dim } = pc.createColors(wantsColor(io.stdout, io.env));
-  const shipped = listShippedGuides();
-  const width = Math.max(...shipped.map((path) => basename(path).length));
-  const lines = shipped.map((path) => {
+  const width = Math.max(...guides.map((path) => basename(path).length));
+  const lines = guides.map((path) => {
     const { description } = readPage(path);
     return `${bold(basename(path).padEnd(width))}  ${dim(description)}`;
   });
