@@ -478,7 +478,7 @@
 /reference/reports/: >-
   JUnit, TAP or JSON report; secrets in a report; cache test results; skip unchanged tests; flaky test
 /guides/step-through/: >-
-  run a page on staging or production; target over ssh
+  staging or production as the target; target over ssh
 /reference/specification/: >-
   MTTR; MTTD; mean time to resolve; mean time to detect; success metrics; definition of done; what has not been tested;
   where are the shell scripts; docs/operations
