@@ -53,7 +53,7 @@ test('the first tutorial leads from an empty folder to a tested page on a site',
   const reader = await browser.newPage({ permissions: ['clipboard-read', 'clipboard-write'] });
   const expectOnPage = browserExpect.configure({ timeout: 60_000 });
   await reader.goto(`${host.url}/check-the-logs/`);
-  await expectOnPage(reader.locator('main')).toContainText('passed');
+  await expectOnPage(reader.locator('main')).toContainText('This page passed its tests');
   await reader.getByLabel('LOGS').first().fill('/srv/logs');
   await expectOnPage(reader.locator('.value-line')).toContainText('LOGS=/srv/logs');
   await expectOnPage(await paste(reader, 'count', '12')).toContainText('Not as expected');
