@@ -4,9 +4,9 @@ import { join } from 'node:path';
 
 /** A source belongs to the first page whose pattern matches its path. Pages are named by their files. */
 const pagesOfSources: readonly (readonly [RegExp, string])[] = [
-  [/^runner\/(?:parse|check|plan)\//, 'runbook-format'],
+  [/^runner\/(?:page|plan)\//, 'runbook-format'],
   [/^runner\/judge\//, 'expectations'],
-  [/^runner\/commands\/guide\//, 'step-through'],
+  [/^runner\/cli\/commands\/guide\//, 'step-through'],
   [/^runner\//, 'runbook-cli'],
   [/fault/, 'faults'],
   [/^lab\/|^ops\/(?:testbed|connect|commands\/cluster)\//, 'test-cluster'],
