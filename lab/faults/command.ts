@@ -1,12 +1,13 @@
 // `runbook-lab fault …`: arguments and help.
 import { Argument, type Command, InvalidArgumentError, Option } from 'commander';
 import { examples, labOption, readDuration } from '../system/command-line.ts';
-import { describeFault, type Fault, hostsOf } from './fault.ts';
-import type { ActiveFault, Faults } from './faults.ts';
+import { type Fault, isSelected } from './fault.ts';
+import type { MachineFaults } from './machine-faults.ts';
+import type { ActiveFault } from './registry.ts';
 
 /** The supervisor does the work and prints its text; any other process sends its arguments there. */
 type Perform = (
-  work: (faults: Faults) => Promise<string>,
+  work: (faults: MachineFaults) => Promise<string>,
   lab: string | undefined,
 ) => Promise<void>;
 
@@ -27,7 +28,7 @@ const share = (text: string, most: number, usual: number) =>
     throw new InvalidArgumentError(`Expected 1% to ${most}%.`);
   });
 
-const kinds: Readonly<Record<Fault['kind'], readonly [string, ...Option[]]>> = {
+const kinds = {
   partition: [
     'cut every link between hosts of different sides',
     required('--sides <hosts>', 'such as db-1,db-2/db-3').argParser(readSides),
@@ -46,7 +47,7 @@ const kinds: Readonly<Record<Fault['kind'], readonly [string, ...Option[]]>> = {
     share('of the time', 90, 10),
   ],
   'full-disk': ["fill the file system of the service's data with the file `filler`", ...service],
-};
+} satisfies Partial<Record<Fault['kind'], readonly [string, ...Option[]]>>;
 
 export function addFault(program: Command, perform: Perform): void {
   const fault = program
@@ -66,11 +67,11 @@ export function addFault(program: Command, perform: Perform): void {
   const print = (
     { lab, json }: Shared,
     verb: string,
-    work: (faults: Faults) => Promise<readonly ActiveFault[]>,
+    work: (faults: MachineFaults) => Promise<readonly ActiveFault<Fault>[]>,
   ) =>
     perform(async (faults) => {
       const found = await work(faults);
-      if (json) return `${JSON.stringify({ faults: found }, null, 2)}\n`;
+      if (json) return `${JSON.stringify({ faults: found.map(toJson) }, null, 2)}\n`;
       return found.map((each) => `${verb} ${describeFault(each)}\n`).join('') || 'no faults\n';
     }, lab);
 
@@ -82,11 +83,12 @@ export function addFault(program: Command, perform: Perform): void {
     for (const option of options) command.addOption(option);
     command
       .option('--for <time>', 'clear it after this time', readDuration)
-      .action((given: Shared & { readonly for?: number }) => {
-        const { lab: _, json: __, for: forMs, ...rest } = given;
-        return print(given, 'injected', async (faults) => [
-          await faults.inject({ kind, ...rest } as Fault, forMs),
-        ]);
+      .action((given: Shared & { readonly for?: number; readonly by?: number }) => {
+        const { lab: _, json: __, for: forMs = null, by, ...rest } = given;
+        const asked = { kind, ...rest, ...(by && { byMs: by }) } as Fault;
+        return print(given, 'injected', (faults) =>
+          faults.registry.injectAnew(faults.check(asked), forMs),
+        );
       });
   }
   const clear = leaf(fault, 'clear', 'undo faults, and start the services that they stopped')
@@ -100,21 +102,38 @@ export function addFault(program: Command, perform: Perform): void {
     return print(given, 'cleared', (faults) => clearSelected(faults, kind, given));
   });
   leaf(fault, 'list', 'list the faults that have not been cleared').action((given: Shared) =>
-    print(given, 'injected', (faults) => faults.list()),
+    print(given, 'injected', async ({ registry }) => {
+      await registry.settled();
+      return registry.list();
+    }),
   );
 }
 
-function clearSelected(
-  faults: Faults,
+/** Returns them in the order of the list. */
+async function clearSelected(
+  faults: MachineFaults,
   kind: string | undefined,
   { host, service: unit }: Selection,
 ) {
-  return faults.clear(
-    (each) =>
-      (kind ?? each.kind) === each.kind &&
-      (host === undefined || hostsOf(each).includes(host)) &&
-      (unit === undefined || faults.actsOn(each, unit)),
+  const cleared = await faults.registry.clear(
+    (each) => isSelected(each, { kind, host }) && (unit === undefined || faults.actsOn(each, unit)),
   );
+  return cleared.toReversed();
+}
+
+function describeFault({ id, fault }: ActiveFault<Fault>): string {
+  if ('byMs' in fault) return `${id} by ${fault.byMs}ms`;
+  return 'share' in fault ? `${id} ${Math.round(fault.share * 100)}%` : id;
+}
+
+/** The fields have the names of the options, and times are RFC 3339. */
+function toJson({ fault, since, endsAt }: ActiveFault<Fault>): object {
+  return {
+    ...fault,
+    ...('byMs' in fault && { byMs: undefined, by: fault.byMs }),
+    since: new Date(since).toISOString(),
+    until: endsAt === null ? null : new Date(endsAt).toISOString(),
+  };
 }
 
 function readSides(text: string): readonly (readonly string[])[] {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { json, text } from 'node:stream/consumers';
 import type { LabState } from '../audit/recorder.ts';
 import { addFault } from '../faults/command.ts';
-import type { Faults } from '../faults/faults.ts';
+import type { MachineFaults } from '../faults/machine-faults.ts';
 import { scriptPath } from '../location.ts';
 import { labFiles } from '../state/labs.ts';
 import { runCommandLine } from '../system/command-line.ts';
@@ -21,7 +21,7 @@ function socketOf(lab: string): string {
 
 export async function serveControl(
   lab: string,
-  faults: Faults,
+  faults: MachineFaults,
   record: () => Promise<LabState>,
 ): Promise<void> {
   const client = readFileSync(scriptPath('control-client.sh'));
@@ -42,7 +42,7 @@ export async function serveControl(
 
 async function answer(
   args: readonly string[],
-  faults: Faults,
+  faults: MachineFaults,
   record: () => Promise<LabState>,
 ): Promise<Answer> {
   const result = { code: 0, stdout: '', stderr: '' };

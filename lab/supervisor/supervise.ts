@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { createRecorder } from '../audit/recorder.ts';
-import { Faults } from '../faults/faults.ts';
+import { MachineFaults } from '../faults/machine-faults.ts';
 import { sharedFolder } from '../file/plan.ts';
 import { labFiles } from '../state/labs.ts';
 import { LabError } from '../system/error.ts';
@@ -38,7 +38,7 @@ export async function supervise(): Promise<void> {
       hosts.map(({ machine }) => machine),
       share,
     );
-    await serveControl(spec.record.name, new Faults(hosts), record);
+    await serveControl(spec.record.name, new MachineFaults(hosts), record);
     const wanted = saveTo ? hosts.filter(isSaved) : hosts;
     await setUpHosts(wanted, spec, (stage) => say({ stage }));
     if (saveTo) {

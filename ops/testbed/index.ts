@@ -6,7 +6,7 @@ export { allClusters, describeNoClusters, selectCluster } from './control/select
 export { sweep } from './control/sweep.ts';
 export {
   amountOf,
-  type Fault,
+  type ClusterFault,
   type FaultKind,
   type FaultOutcome,
   whereOf,

@@ -6,6 +6,7 @@ import { print, printJson, table } from '../../cli/output.ts';
 import { requireNode } from '../../client/connection.ts';
 import {
   amountOf,
+  type ClusterFault,
   changeFaults,
   type FaultKind,
   type FaultOutcome,
@@ -52,7 +53,7 @@ export async function faultClear(kind: string | undefined, options: ClearOptions
   if (kind !== undefined && known === undefined) throw unknownKind(kind);
   const chosen = selectCluster(options.cluster);
   for (const name of [node, from, to]) if (name !== undefined) requireNode(chosen.record, name);
-  const selector = { kind: known?.kind, node, from, to };
+  const selector = { kind: known?.kind, host: node, from, to };
   const outcomes = await changeFaults(chosen, { kind: 'clear', selector });
   if (outcomes.length === 0 && !options.json) print('No such fault is active');
   else show(outcomes, options.json);
@@ -67,7 +68,7 @@ export async function faultList(options: Common): Promise<void> {
       isolation: chosen.record.isolation,
       faults: faults.map(({ id, fault, since, endsAt, state }) => ({
         id,
-        ...fault,
+        ...fieldsOf(fault),
         where: whereOf(fault),
         since: new Date(since).toISOString(),
         ends_at: endsAt === null ? null : new Date(endsAt).toISOString(),
@@ -87,6 +88,13 @@ export async function faultList(options: Common): Promise<void> {
     state ?? undefined,
   ]);
   print(table(['FAULT', 'WHERE', 'HOW MUCH', 'FOR', 'ENDS IN', 'STATE'], rows));
+}
+
+/** In the output, a host is called `node`, like its option. */
+function fieldsOf(fault: ClusterFault): object {
+  if (!('host' in fault)) return fault;
+  const { kind, host, ...numbers } = fault;
+  return { kind, node: host, ...numbers };
 }
 
 function show(outcomes: readonly FaultOutcome[], json: boolean | undefined): void {

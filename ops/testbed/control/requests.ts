@@ -1,8 +1,8 @@
 // Client of the cluster supervisor's control socket.
 import { Failure, type FailureKind } from '../../cli/failure.ts';
 import { type Answer, call, NoAnswer } from '../../client/http.ts';
-import type { FaultChange, ListedFault } from '../faults/answer.ts';
-import type { FaultOutcome } from '../faults/fault.ts';
+import type { FaultRequest } from '../faults/cluster-faults.ts';
+import type { FaultOutcome, ListedFault } from '../faults/fault.ts';
 import type { Done } from '../nodes/node-host.ts';
 import { clusterFiles } from '../state/layout.ts';
 import type { SelectedCluster } from '../state/record.ts';
@@ -49,7 +49,7 @@ export async function getFaults(chosen: SelectedCluster): Promise<readonly Liste
 /** Injects or clears faults. Returns one outcome per fault, in the order of execution. */
 export async function changeFaults(
   chosen: SelectedCluster,
-  change: FaultChange,
+  change: FaultRequest,
 ): Promise<readonly FaultOutcome[]> {
   const path = change.kind === 'inject' ? '/faults/inject' : '/faults/clear';
   const { outcomes } = (await request(chosen, 'POST', path, timeoutsMs.faults, change)) as {

@@ -7,7 +7,7 @@ import type { Cluster } from '../nodes/cluster.ts';
 import { noFaults, writeFaultsFile } from '../nodes/faults-file.ts';
 import type { NodeHost } from '../nodes/node-host.ts';
 import type { HostRecord } from '../state/record.ts';
-import type { Fault } from './fault.ts';
+import type { ClusterFault } from './fault.ts';
 import { nodeFaults } from './node-faults.ts';
 
 /** Time for a node to answer; a slowed down node takes longer. */
@@ -27,7 +27,7 @@ export class NodeEdges {
   }
 
   /** Resolves when all serving nodes have their faults. Others get them when they start or resume. */
-  async set(faults: readonly Fault[]): Promise<void> {
+  async set(faults: readonly ClusterFault[]): Promise<void> {
     const { record, hosts } = this.#cluster;
     const requests = hosts.map(async (host) => {
       const own = record.hosts.find(({ id }) => id === host.id);

@@ -1,9 +1,8 @@
 // Converts faults to the body of `POST /__test__/faults` for each node. Pure functions.
 import type { NodeFaultsInput } from '../../../cluster/contract.ts';
-import type { LinkEffect } from '../../../lab/index.ts';
+import { type LinkEffect, linkEffects } from '../../../lab/index.ts';
 import type { HostRecord, Isolation } from '../state/record.ts';
-import type { Fault } from './fault.ts';
-import { linkEffects } from './links.ts';
+import type { ClusterFault } from './fault.ts';
 
 type Link = NonNullable<NodeFaultsInput['links']>[number];
 type DiskFault = NonNullable<NodeFaultsInput['disk']>[number];
@@ -12,44 +11,44 @@ type DiskFault = NonNullable<NodeFaultsInput['disk']>[number];
 const requestLanes = ['replication', 'requests', 'reports', 'gossip', 'bulk'] as const;
 
 export function nodeFaults(
-  faults: readonly Fault[],
+  faults: readonly ClusterFault[],
   node: HostRecord,
   hosts: readonly HostRecord[],
   isolation: Isolation,
 ): NodeFaultsInput {
   const addressOf = (id: string): string => hosts.find((host) => host.id === id)?.address ?? id;
   const skews = faults.flatMap((fault) =>
-    fault.kind === 'clock-skew' && fault.node === node.id ? [fault.byMs] : [],
+    fault.kind === 'clock-skew' && fault.host === node.id ? [fault.byMs] : [],
   );
   return {
     links: faults.flatMap((fault) => linksOf(fault, node.id, addressOf, isolation)),
     disk: faults.flatMap((fault) =>
-      'node' in fault && fault.node === node.id ? diskOf(fault) : [],
+      'host' in fault && fault.host === node.id ? diskOf(fault) : [],
     ),
     clock_offset_ms: skews.reduce((sum, skew) => sum + skew, 0),
     rot: faults.flatMap((fault) =>
-      fault.kind === 'merkle-mismatch' && fault.node === node.id ? [fault.space] : [],
+      fault.kind === 'merkle-mismatch' && fault.host === node.id ? [fault.space] : [],
     ),
   };
 }
 
 function linksOf(
-  fault: Fault,
+  fault: ClusterFault,
   node: string,
   addressOf: (id: string) => string,
   isolation: Isolation,
 ): readonly Link[] {
   if (fault.kind === 'blocked-tcp' || fault.kind === 'slow-tcp') {
-    const peer = fault.node === node ? '*' : addressOf(fault.node);
+    const peer = fault.host === node ? '*' : addressOf(fault.host);
     const effect = fault.kind === 'slow-tcp' ? { delay_ms: fault.byMs } : { drop: 1 };
     return [{ peer, way: 'out', lanes: [...requestLanes], ...effect }];
   }
   if (fault.kind === 'stuck-rebalance') {
-    return fault.node === node ? [{ peer: '*', way: 'out', lanes: ['bulk'], drop: 1 }] : [];
+    return fault.host === node ? [{ peer: '*', way: 'out', lanes: ['bulk'], drop: 1 }] : [];
   }
   if (fault.kind === 'lagging-replica') {
-    if (fault.node === node) return [];
-    const peer = addressOf(fault.node);
+    if (fault.host === node) return [];
+    const peer = addressOf(fault.host);
     return [{ peer, way: 'out', lanes: ['replication', 'bulk'], delay_ms: fault.byMs }];
   }
   return linkEffects(fault).flatMap((effect) => ruleOf(effect, node, addressOf, isolation));
@@ -72,12 +71,12 @@ function ruleOf(
   return [];
 }
 
-function diskOf(fault: Fault): readonly DiskFault[] {
+function diskOf(fault: ClusterFault): readonly DiskFault[] {
   switch (fault.kind) {
     case 'slow-disk':
       return [{ kind: 'slow', delay_ms: fault.byMs }];
     case 'full-disk':
-      return [{ kind: 'full', bytes_left: fault.bytesLeft }];
+      return [{ kind: 'full', bytes_left: fault.bytesLeft ?? 0 }];
     case 'failing-fsync':
       return [{ kind: 'sync-fails' }];
     case 'torn-write':

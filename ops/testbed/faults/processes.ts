@@ -6,7 +6,7 @@ import { ports } from '../../client/ports.ts';
 import type { Cluster } from '../nodes/cluster.ts';
 import type { NodeHost } from '../nodes/node-host.ts';
 import { nodeFiles } from '../state/layout.ts';
-import type { Fault } from './fault.ts';
+import type { ClusterFault } from './fault.ts';
 import { Impostor } from './impostor.ts';
 
 /** Time that a node may take to exit on power loss: it truncates its files first. */
@@ -26,24 +26,24 @@ export class ProcessFaults {
   }
 
   /** Starts the fault and returns what was done; undefined if the fault needs no action here. */
-  async begin(fault: Fault): Promise<string | undefined> {
+  async begin(fault: ClusterFault): Promise<string | undefined> {
     switch (fault.kind) {
       case 'kill':
-        return (await this.#host(fault.node).kill()).message;
+        return (await this.#host(fault.host).kill()).message;
       case 'pause':
-        return this.#host(fault.node).pause().message;
+        return this.#host(fault.host).pause().message;
       case 'slow-node':
-        return this.#slowDown(fault.node, fault.share);
+        return this.#slowDown(fault.host, fault.share);
       case 'duplicate-id':
-        return this.#addImpostor(fault.node);
+        return this.#addImpostor(fault.host);
       case 'wrong-seeds':
-        return this.#spoilSeeds(fault.node);
+        return this.#spoilSeeds(fault.host);
       case 'torn-write':
       case 'power-loss':
       case 'failing-fsync':
       case 'full-disk':
       case 'slow-disk':
-        requireRunning(this.#host(fault.node));
+        requireRunning(this.#host(fault.host));
         return undefined;
       default:
         return undefined;
@@ -51,48 +51,48 @@ export class ProcessFaults {
   }
 
   /** Waits for faults that make the node exit by itself. */
-  async settle(fault: Fault): Promise<void> {
+  async confirm(fault: ClusterFault): Promise<void> {
     if (fault.kind !== 'power-loss') return;
-    if (await this.#host(fault.node).ended(powerLossTimeoutMs)) return;
-    throw new Failure('could-not', `\`${fault.node}\` still runs, without power`);
+    if (await this.#host(fault.host).ended(powerLossTimeoutMs)) return;
+    throw new Failure('could-not', `\`${fault.host}\` still runs, without power`);
   }
 
   /** Ends the fault. Starts the node if the fault stopped it. */
-  async end(fault: Fault): Promise<string | undefined> {
+  async end(fault: ClusterFault): Promise<string | undefined> {
     switch (fault.kind) {
       case 'kill':
       case 'torn-write':
       case 'power-loss':
       case 'failing-fsync':
       case 'full-disk':
-        return this.#startIfStopped(fault.node);
+        return this.#startIfStopped(fault.host);
       case 'pause':
-        return this.#resume(fault.node);
+        return this.#resume(fault.host);
       case 'slow-node':
-        this.#throttles.get(fault.node)?.end();
-        this.#throttles.delete(fault.node);
+        this.#throttles.get(fault.host)?.end();
+        this.#throttles.delete(fault.host);
         return undefined;
       case 'duplicate-id':
-        return this.#endImpostor(fault.node);
+        return this.#endImpostor(fault.host);
       case 'wrong-seeds':
-        return this.#mendSeeds(fault.node);
+        return this.#mendSeeds(fault.host);
       default:
         return undefined;
     }
   }
 
   /** State to show in the list besides the fault itself. */
-  stateOf(fault: Fault): string | undefined {
-    if (fault.kind === 'duplicate-id') return this.#impostors.get(fault.node)?.state;
-    if (!('node' in fault)) return undefined;
-    const { state } = this.#host(fault.node).state;
-    return state === 'serving' ? undefined : `${fault.node} is ${state}`;
+  stateOf(fault: ClusterFault): string | undefined {
+    if (fault.kind === 'duplicate-id') return this.#impostors.get(fault.host)?.state;
+    if (!('host' in fault)) return undefined;
+    const { state } = this.#host(fault.host).state;
+    return state === 'serving' ? undefined : `${fault.host} is ${state}`;
   }
 
   /** Whether the fault was ended in another way, or cannot happen again. */
-  fateOf(fault: Fault): 'there' | 'over' | 'spent' {
-    if (!('node' in fault)) return 'there';
-    const { state } = this.#host(fault.node).state;
+  fateOf(fault: ClusterFault): 'there' | 'over' | 'spent' {
+    if (!('host' in fault)) return 'there';
+    const { state } = this.#host(fault.host).state;
     if (fault.kind === 'kill') return state === 'serving' ? 'over' : 'there';
     if (fault.kind === 'pause') return state === 'paused' ? 'there' : 'over';
     const happensOnce = fault.kind === 'torn-write' || fault.kind === 'power-loss';

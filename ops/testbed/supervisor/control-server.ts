@@ -5,8 +5,8 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import { json } from 'node:stream/consumers';
 import type { LabState, Machine } from '../../../lab/index.ts';
 import { Failure } from '../../cli/failure.ts';
-import { answerFaults, type FaultAnswer } from '../faults/answer.ts';
-import type { FaultRegistry } from '../faults/registry.ts';
+import type { ClusterFaults, FaultRequest } from '../faults/cluster-faults.ts';
+import type { FaultOutcome, ListedFault } from '../faults/fault.ts';
 import type { Cluster } from '../nodes/cluster.ts';
 import type { Done, NodeHost } from '../nodes/node-host.ts';
 import { asFailure } from '../state/lab-failure.ts';
@@ -23,7 +23,7 @@ const statusOfFailure = {
 
 /** What the requests act on. */
 export interface Controlled {
-  readonly current: { readonly cluster: Cluster; readonly faults: FaultRegistry };
+  readonly current: { readonly cluster: Cluster; readonly faults: ClusterFaults };
   end(): void;
   /** Ends the cluster and leaves its machines idle. False if they cannot be used again. */
   release(): Promise<boolean>;
@@ -32,6 +32,9 @@ export interface Controlled {
   /** Starts a cluster on the reserved machines. */
   reuse(spec: ClusterSpec): Promise<Ready>;
 }
+
+type FaultAnswer =
+  { readonly faults: readonly ListedFault[] } | { readonly outcomes: readonly FaultOutcome[] };
 
 type Result = ClusterStatus | Done | FaultAnswer | Ready | LabState;
 
@@ -80,7 +83,9 @@ export class ControlServer {
     if (method === 'POST' && resource === 'reuse')
       return this.#reuse((await json(request)) as ClusterSpec, response);
     if (resource === 'record' && cluster.recordHosts) return cluster.recordHosts();
-    if (resource === 'faults') return answerFaults(faults, request, id);
+    if (method === 'GET' && resource === 'faults') return { faults: faults.list() };
+    if (resource === 'faults')
+      return { outcomes: await faults.change((await json(request)) as FaultRequest) };
     const host = cluster.hosts.find((candidate) => candidate.id === id);
     if (resource !== 'nodes' || host === undefined)
       throw new Failure('usage', `Unexpected request \`${url}\``);

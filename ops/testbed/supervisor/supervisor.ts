@@ -1,6 +1,6 @@
 // The life of a cluster in its supervisor: from the spec to the end, or to an idle time after which its machines serve
 // the next spec.
-import { FaultRegistry } from '../faults/registry.ts';
+import { ClusterFaults } from '../faults/cluster-faults.ts';
 import { kindOf } from '../hosts/kinds.ts';
 import type { Cluster } from '../nodes/cluster.ts';
 import { gateway } from '../nodes/prepare.ts';
@@ -24,7 +24,7 @@ export type SupervisorOptions = {
 
 export class Supervisor implements Controlled {
   readonly #options: SupervisorOptions;
-  #current: { spec: ClusterSpec; cluster: Cluster; faults: FaultRegistry } | undefined;
+  #current: { spec: ClusterSpec; cluster: Cluster; faults: ClusterFaults } | undefined;
   #phase: 'busy' | 'running' | 'idle' = 'busy';
   #timer: NodeJS.Timeout | undefined;
 
@@ -32,7 +32,7 @@ export class Supervisor implements Controlled {
     this.#options = options;
   }
 
-  get current(): { spec: ClusterSpec; cluster: Cluster; faults: FaultRegistry } {
+  get current(): { spec: ClusterSpec; cluster: Cluster; faults: ClusterFaults } {
     if (this.#current === undefined) throw new Error('there is no cluster yet');
     return this.#current;
   }
@@ -110,7 +110,7 @@ export class Supervisor implements Controlled {
     else process.env['ENGRAM_API_KEY'] = spec.secrets.apiKey;
     if (spec.tls) process.env['ENGRAM_CA_FILE'] = clusterFiles(cluster.folder).ca;
     else delete process.env['ENGRAM_CA_FILE'];
-    this.#current = { spec, cluster, faults: new FaultRegistry(cluster) };
+    this.#current = { spec, cluster, faults: new ClusterFaults(cluster) };
   }
 
   #enter(phase: 'busy' | 'running' | 'idle', endsAt?: number): void {

@@ -1,9 +1,9 @@
 // From faults to edges: links, packet filters, relays, and the effects that a node is given.
 import { expect, test } from 'vitest';
+import { linkEffects } from '../../../lab/faults/fault.ts';
 import { bridgeRules } from '../../../lab/faults/packet-filter.ts';
 import { relayPlan, relayRules } from '../../../lab/faults/relay-plan.ts';
-import type { Fault } from '../../../ops/testbed/faults/fault.ts';
-import { linkEffects } from '../../../ops/testbed/faults/links.ts';
+import type { ClusterFault } from '../../../ops/testbed/faults/fault.ts';
 import { nodeFaults } from '../../../ops/testbed/faults/node-faults.ts';
 import type { Isolation } from '../../../ops/testbed/state/record.ts';
 import { recordOf } from './record.ts';
@@ -12,7 +12,11 @@ const ports = { udp: 7946, tcp: [7432] };
 const addressOf = (id: string): string => `10.0.1.${9 + Number(id.slice('node-'.length))}`;
 const delay = { kind: 'delay', from: 'node-1', to: 'node-2', byMs: 60, jitterMs: 0 } as const;
 
-function effectsOn(node: number, faults: readonly Fault[], isolation: Isolation = 'loopback') {
+function effectsOn(
+  node: number,
+  faults: readonly ClusterFault[],
+  isolation: Isolation = 'loopback',
+) {
   const { hosts } = recordOf(3, isolation);
   const host = hosts[node - 1];
   if (host === undefined) throw new Error(`There is no node ${node}.`);
@@ -101,34 +105,34 @@ test('in namespaces a node doubles its own requests, because packets cannot show
 });
 
 test('a lagging replica is a matter of the others, a stuck rebalance of the node itself', () => {
-  expect(effectsOn(1, [{ kind: 'lagging-replica', node: 'node-3', byMs: 500 }]).links).toEqual([
+  expect(effectsOn(1, [{ kind: 'lagging-replica', host: 'node-3', byMs: 500 }]).links).toEqual([
     { peer: '10.0.1.12', way: 'out', lanes: ['replication', 'bulk'], delay_ms: 500 },
   ]);
-  expect(effectsOn(3, [{ kind: 'lagging-replica', node: 'node-3', byMs: 500 }]).links).toEqual([]);
-  expect(effectsOn(1, [{ kind: 'stuck-rebalance', node: 'node-1' }]).links).toEqual([
+  expect(effectsOn(3, [{ kind: 'lagging-replica', host: 'node-3', byMs: 500 }]).links).toEqual([]);
+  expect(effectsOn(1, [{ kind: 'stuck-rebalance', host: 'node-1' }]).links).toEqual([
     { peer: '*', way: 'out', lanes: ['bulk'], drop: 1 },
   ]);
 });
 
 test('faults of TCP act on both ends, and leave the failure detector alone', () => {
   const lanes = ['replication', 'requests', 'reports', 'gossip', 'bulk'];
-  expect(effectsOn(3, [{ kind: 'blocked-tcp', node: 'node-3' }]).links).toEqual([
+  expect(effectsOn(3, [{ kind: 'blocked-tcp', host: 'node-3' }]).links).toEqual([
     { peer: '*', way: 'out', lanes, drop: 1 },
   ]);
-  expect(effectsOn(1, [{ kind: 'slow-tcp', node: 'node-3', byMs: 120 }]).links).toEqual([
+  expect(effectsOn(1, [{ kind: 'slow-tcp', host: 'node-3', byMs: 120 }]).links).toEqual([
     { peer: '10.0.1.12', way: 'out', lanes, delay_ms: 120 },
   ]);
 });
 
 test('faults of disk, clock and content are sent to their node only', () => {
-  const faults: readonly Fault[] = [
-    { kind: 'slow-disk', node: 'node-1', byMs: 100 },
-    { kind: 'full-disk', node: 'node-1', bytesLeft: 0 },
-    { kind: 'failing-fsync', node: 'node-1' },
-    { kind: 'torn-write', node: 'node-1' },
-    { kind: 'power-loss', node: 'node-1' },
-    { kind: 'clock-skew', node: 'node-1', byMs: -5_000 },
-    { kind: 'merkle-mismatch', node: 'node-1', space: 'notes' },
+  const faults: readonly ClusterFault[] = [
+    { kind: 'slow-disk', host: 'node-1', byMs: 100 },
+    { kind: 'full-disk', host: 'node-1', bytesLeft: 0 },
+    { kind: 'failing-fsync', host: 'node-1' },
+    { kind: 'torn-write', host: 'node-1' },
+    { kind: 'power-loss', host: 'node-1' },
+    { kind: 'clock-skew', host: 'node-1', byMs: -5_000 },
+    { kind: 'merkle-mismatch', host: 'node-1', space: 'notes' },
   ];
   expect(effectsOn(1, faults)).toEqual({
     links: [],

@@ -1,9 +1,10 @@
 // Words into faults: the table of kinds, without a cluster.
 import { describe, expect, test } from 'vitest';
+import { hostsOf, isSelected } from '../../../lab/faults/fault.ts';
 import { Failure } from '../../../ops/cli/failure.ts';
 import { kindsOfFault } from '../../../ops/commands/fault/kinds/all.ts';
 import type { OptionValues } from '../../../ops/commands/fault/kinds/kind.ts';
-import { idOf, isSelected, nodesOf } from '../../../ops/testbed/faults/fault.ts';
+import { idOf } from '../../../ops/testbed/faults/fault.ts';
 import { recordOf } from './record.ts';
 
 const record = recordOf(3, 'loopback');
@@ -50,8 +51,8 @@ describe.each(kindsOfFault)('$kind', ({ kind, examples, cleared, read: readOwn }
     for (const fault of read(kind, wordsOf(examples[0]))) {
       expect(isSelected(fault, {})).toBe(true);
       expect(isSelected(fault, { kind })).toBe(true);
-      for (const node of nodesOf(fault)) expect(isSelected(fault, { kind, node })).toBe(true);
-      expect(isSelected(fault, { node: 'node-9' })).toBe(false);
+      for (const host of hostsOf(fault)) expect(isSelected(fault, { kind, host })).toBe(true);
+      expect(isSelected(fault, { host: 'node-9' })).toBe(false);
     }
   });
 

@@ -20,7 +20,7 @@ export const diskKinds: readonly KindOfFault[] = [
     read: (values, record) =>
       nodes(values, record).map((id) => ({
         kind: 'slow-disk',
-        node: id,
+        host: id,
         byMs: parseDuration(text(values, 'by'), '--by'),
       })),
   },
@@ -40,7 +40,7 @@ export const diskKinds: readonly KindOfFault[] = [
     read: (values, record) =>
       nodes(values, record).map((id) => ({
         kind: 'full-disk',
-        node: id,
+        host: id,
         bytesLeft: readBytes(text(values, 'left'), '--left'),
       })),
   },
@@ -50,7 +50,7 @@ export const diskKinds: readonly KindOfFault[] = [
     cleared: 'the node is started',
     options: [node],
     examples: ['--node node-2'],
-    read: (values, record) => nodes(values, record).map((id) => ({ kind: 'torn-write', node: id })),
+    read: (values, record) => nodes(values, record).map((id) => ({ kind: 'torn-write', host: id })),
   },
   {
     kind: 'power-loss',
@@ -59,7 +59,7 @@ export const diskKinds: readonly KindOfFault[] = [
     cleared: 'the node is started',
     options: [node],
     examples: ['--node node-2', '--node all'],
-    read: (values, record) => nodes(values, record).map((id) => ({ kind: 'power-loss', node: id })),
+    read: (values, record) => nodes(values, record).map((id) => ({ kind: 'power-loss', host: id })),
   },
   {
     kind: 'failing-fsync',
@@ -69,6 +69,6 @@ export const diskKinds: readonly KindOfFault[] = [
     options: [node],
     examples: ['--node node-2'],
     read: (values, record) =>
-      nodes(values, record).map((id) => ({ kind: 'failing-fsync', node: id })),
+      nodes(values, record).map((id) => ({ kind: 'failing-fsync', host: id })),
   },
 ];

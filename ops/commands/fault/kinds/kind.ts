@@ -1,5 +1,5 @@
 // Type of a fault kind, and the options that several kinds share.
-import type { ClusterRecord, Fault, FaultKind } from '../../../testbed/index.ts';
+import type { ClusterFault, ClusterRecord, FaultKind } from '../../../testbed/index.ts';
 import { readNodes } from './values.ts';
 
 /** Option values by long name. */
@@ -22,7 +22,7 @@ export type KindOfFault = {
   readonly options: readonly FaultOption[];
   /** Arguments after the kind. */
   readonly examples: readonly [string, ...string[]];
-  readonly read: (values: OptionValues, record: ClusterRecord) => readonly Fault[];
+  readonly read: (values: OptionValues, record: ClusterRecord) => readonly ClusterFault[];
 };
 
 export const node: FaultOption = {

@@ -157,7 +157,7 @@ export const linkKinds: readonly KindOfFault[] = [
     options: [node],
     examples: ['--node node-3', '--node all --for 15s'],
     read: (values, record) =>
-      nodes(values, record).map((id) => ({ kind: 'blocked-tcp', node: id })),
+      nodes(values, record).map((id) => ({ kind: 'blocked-tcp', host: id })),
   },
   {
     kind: 'slow-tcp',
@@ -171,7 +171,7 @@ export const linkKinds: readonly KindOfFault[] = [
     read: (values, record) =>
       nodes(values, record).map((id) => ({
         kind: 'slow-tcp',
-        node: id,
+        host: id,
         byMs: parseDuration(text(values, 'by'), '--by'),
       })),
   },

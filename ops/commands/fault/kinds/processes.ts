@@ -10,7 +10,7 @@ export const processKinds: readonly KindOfFault[] = [
     cleared: 'the node is started',
     options: [node],
     examples: ['--node node-2', '--node node-2 --for 10s'],
-    read: (values, record) => nodes(values, record).map((id) => ({ kind: 'kill', node: id })),
+    read: (values, record) => nodes(values, record).map((id) => ({ kind: 'kill', host: id })),
   },
   {
     kind: 'pause',
@@ -18,7 +18,7 @@ export const processKinds: readonly KindOfFault[] = [
     cleared: 'the node continues',
     options: [node],
     examples: ['--node node-2', '--node node-2 --for 10s'],
-    read: (values, record) => nodes(values, record).map((id) => ({ kind: 'pause', node: id })),
+    read: (values, record) => nodes(values, record).map((id) => ({ kind: 'pause', host: id })),
   },
   {
     kind: 'slow-node',
@@ -36,7 +36,7 @@ export const processKinds: readonly KindOfFault[] = [
     read: (values, record) =>
       nodes(values, record).map((id) => ({
         kind: 'slow-node',
-        node: id,
+        host: id,
         share: readShare(text(values, 'share'), '--share'),
       })),
   },

@@ -20,7 +20,7 @@ export const stateKinds: readonly KindOfFault[] = [
     read: (values, record) =>
       nodes(values, record).map((id) => ({
         kind: 'clock-skew',
-        node: id,
+        host: id,
         byMs: readOffset(text(values, 'by'), '--by'),
       })),
   },
@@ -31,7 +31,7 @@ export const stateKinds: readonly KindOfFault[] = [
     options: [{ ...node, value: 'all' }],
     examples: ['', '--node node-1'],
     read: (values, record) =>
-      nodes(values, record).map((id) => ({ kind: 'stuck-rebalance', node: id })),
+      nodes(values, record).map((id) => ({ kind: 'stuck-rebalance', host: id })),
   },
   {
     kind: 'merkle-mismatch',
@@ -45,7 +45,7 @@ export const stateKinds: readonly KindOfFault[] = [
     read: (values, record) =>
       nodes(values, record).map((id) => ({
         kind: 'merkle-mismatch',
-        node: id,
+        host: id,
         space: text(values, 'space'),
       })),
   },
@@ -61,7 +61,7 @@ export const stateKinds: readonly KindOfFault[] = [
     read: (values, record) =>
       nodes(values, record).map((id) => ({
         kind: 'lagging-replica',
-        node: id,
+        host: id,
         byMs: parseDuration(text(values, 'by'), '--by'),
       })),
   },
@@ -72,7 +72,7 @@ export const stateKinds: readonly KindOfFault[] = [
     options: [node],
     examples: ['--node node-2'],
     read: (values, record) =>
-      nodes(values, record).map((id) => ({ kind: 'duplicate-id', node: id })),
+      nodes(values, record).map((id) => ({ kind: 'duplicate-id', host: id })),
   },
   {
     kind: 'wrong-seeds',
@@ -81,6 +81,6 @@ export const stateKinds: readonly KindOfFault[] = [
     options: [node],
     examples: ['--node node-3'],
     read: (values, record) =>
-      nodes(values, record).map((id) => ({ kind: 'wrong-seeds', node: id })),
+      nodes(values, record).map((id) => ({ kind: 'wrong-seeds', host: id })),
   },
 ];
