@@ -1,4 +1,4 @@
-// The only entry point of the lab: machines, faults that act from outside, and monitoring, for any system.
+// The only entry point of the lab: hosts, their supervisor, faults that act from outside, and monitoring, for any system.
 
 export { createRecorder, type LabState } from './audit/recorder.ts';
 export { startKubernetes } from './containers/kubernetes.ts';
@@ -10,9 +10,14 @@ export { NetworkFaults } from './faults/network.ts';
 export { type ActiveFault, type FaultChange, FaultRegistry } from './faults/registry.ts';
 export { serveAsRelay } from './faults/relay.ts';
 export { Throttle } from './faults/throttle.ts';
+export type { Isolation } from './hosts/kind.ts';
+export { kindOf } from './hosts/kinds.ts';
+export { nsenter, ownSandbox, type SandboxRecord } from './hosts/sandbox.ts';
 export { type Furnishing, finishFurnishing, furnishDisk, noGreeting } from './lived-in/furnish.ts';
 export { drawHabits, type Firewall, firewallPackages } from './lived-in/habits.ts';
 export { scriptPath } from './location.ts';
+export { reserveAddresses } from './loopback/addresses.ts';
+export { rememberProcess } from './loopback/leftovers.ts';
 export {
   authorizeKey,
   chownToOwner,
@@ -20,12 +25,7 @@ export {
   type SshKey,
   writeHostNames,
 } from './machines/access.ts';
-export {
-  type GroupOwner,
-  groupOf,
-  removeGroups,
-  removeOldGroups,
-} from './machines/control-groups.ts';
+export { groupOf } from './machines/control-groups.ts';
 export { allowReboots, type DebianImage, hashOf, provideDebian } from './machines/debian.ts';
 export { describeUnfitFolder, isOnOverlay } from './machines/disk-folder.ts';
 export { findInotifyShortage } from './machines/inotify.ts';
@@ -41,9 +41,25 @@ export { type AlertingRule, type Labels, selector } from './monitoring/history.t
 export { drillMark, type Notification } from './monitoring/notification.ts';
 export { monitoringPorts, startMonitoringPrograms } from './monitoring/programs.ts';
 export { type AlertmanagerFile, redirectReceivers } from './monitoring/receivers.ts';
+export { startNamespaceHosts } from './namespaces/hosts.ts';
+export { becomeRoot } from './namespaces/privileges.ts';
+export { whyNoNamespaces, whyNoPacketFilter } from './namespaces/probe.ts';
 export { layersFolder } from './state/labs.ts';
-export { systemPath, useSystemDefaults } from './system/defaults.ts';
+export { draftRecord, type LabRecord, type StoredLab, supervisorFiles } from './state/record.ts';
+export { LabStore } from './state/store.ts';
+export {
+  askSupervisor,
+  type ControlRequest,
+  longestSocketPath,
+  shareControl,
+} from './supervisor/control.ts';
+export { endLab, launchLab } from './supervisor/launch.ts';
+export type { Outcome, Problem } from './supervisor/protocol.ts';
+export { reap } from './supervisor/reaper.ts';
+export { note, type Supervisor, supervise } from './supervisor/supervisor.ts';
+export { useSystemDefaults } from './system/defaults.ts';
 export { LabError, type LabErrorCode } from './system/error.ts';
-export { adviseContainer, adviseInstall, isInstalled } from './system/install-advice.ts';
+export { identifyProcess, namespaceOf, type ProcessIdentity } from './system/identity.ts';
+export { adviseInstall } from './system/install-advice.ts';
 export { childrenOf, isRunByRoot, visiblePid } from './system/processes.ts';
 export { run } from './system/run.ts';

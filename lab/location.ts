@@ -1,11 +1,23 @@
 // Where the lab's shell scripts are. The path leads through the package's root, so that it also holds in a bundle.
+import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export function scriptPath(
   name: string,
-  folder: 'machines' | 'containers' | 'outer' | 'bin' | 'audit' | 'lived-in' = 'machines',
+  folder:
+    | 'machines'
+    | 'namespaces'
+    | 'containers'
+    | 'outer'
+    | 'bin'
+    | 'audit'
+    | 'lived-in' = 'machines',
 ): string {
   return fileURLToPath(new URL(`../lab/${folder}/${name}`, import.meta.url));
+}
+
+export function packageFolder(): string {
+  return dirname(scriptPath('..'));
 }
 
 export function bundlePath(program: string): string {

@@ -1,4 +1,4 @@
-// Entry point of engram-ops, of the supervisor and of the relays. Handles the terminal and the exit code.
+// Entry point of engram-ops, and of a test cluster's reaper, supervisor and relays. Handles the terminal and the exit code.
 import { enableCompileCache } from 'node:module';
 import { fileURLToPath } from 'node:url';
 
@@ -11,10 +11,12 @@ for (const stream of [process.stdout, process.stderr])
   });
 
 const [verb, folder] = process.argv.slice(2);
-if (verb === 'supervise' && folder !== undefined) {
-  void import('./testbed/index.ts').then(async ({ supervise }) =>
-    process.exit(await supervise(folder)),
+if (verb === 'reap' && folder !== undefined) {
+  void import('./testbed/index.ts').then(async ({ reapCluster }) =>
+    process.exit(await reapCluster(folder)),
   );
+} else if (verb === 'supervise' && folder !== undefined) {
+  void import('./testbed/index.ts').then(({ superviseCluster }) => superviseCluster(folder));
 } else if (verb === 'relay' && folder === undefined) {
   void import('../lab/index.ts').then(async ({ serveAsRelay }) => {
     await serveAsRelay();

@@ -9,9 +9,10 @@ const exempt = [
   'deployments/github-action/run.sh',
   'lab/containers/kubernetes.sh',
   'lab/machines/{build-debian,reset}.sh',
+  'lab/namespaces/host.sh',
   'ops/bin/{engram,engram-ops}',
   'ops/shims/{journalctl,systemctl,loopback/pgrep,loopback/pkill}',
-  'ops/testbed/hosts/{loopback/guard-sudo,machine/accounts,namespace/host}.sh',
+  'ops/testbed/hosts/{loopback/guard-sudo,machine/accounts}.sh',
   'scripts/{benchmark,latency_test,load_test_distributed,partition_test,set-up}.sh',
   'scripts/{containers/build-images,setup/prepare}.sh',
 ];

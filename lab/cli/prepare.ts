@@ -1,5 +1,5 @@
 // `runbook-lab prepare`: builds the layers that a lab lacks.
-import { existsSync, mkdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { LabPlan } from '../file/plan.ts';
 import { type Firewall, firewallPackages } from '../lived-in/habits.ts';
@@ -7,8 +7,8 @@ import { provideDebian } from '../machines/debian.ts';
 import { providePackages } from '../machines/packages.ts';
 import { probeMachines } from '../machines/probe.ts';
 import { provideProgram } from '../machines/program-layer.ts';
-import { labsFolder, layersFolder } from '../state/labs.ts';
-import type { LabSpec } from '../supervisor/protocol.ts';
+import type { FileLabSpec } from '../set-up/spec.ts';
+import { labs, labsFolder, layersFolder } from '../state/labs.ts';
 import { LabError } from '../system/error.ts';
 
 export function printStage(stage: string): void {
@@ -17,16 +17,19 @@ export function printStage(stage: string): void {
 
 const suites = { 12: 'bookworm', 13: 'trixie' } as const;
 
-export async function prepare({ hosts }: LabPlan): Promise<LabSpec['layers']> {
+export async function prepare({ hosts }: LabPlan): Promise<FileLabSpec['layers']> {
   const layers = {};
   for (const [release, members] of Map.groupBy(hosts, ({ debian }) => debian))
     Object.assign(layers, await prepareRelease(suites[release], members));
   return layers;
 }
 
-async function prepareRelease(suite: string, hosts: LabPlan['hosts']): Promise<LabSpec['layers']> {
+async function prepareRelease(
+  suite: string,
+  hosts: LabPlan['hosts'],
+): Promise<FileLabSpec['layers']> {
   const image = { cache: layersFolder(), suite, packages: [] };
-  if (process.getuid?.() === 0) mkdirSync(labsFolder(), { recursive: true, mode: 0o700 });
+  if (process.getuid?.() === 0) labs.createHome(labsFolder());
   const why = await probeMachines(labsFolder(), image);
   if (why !== undefined)
     throw new LabError('machine-failed', `Cannot start machines here, because ${why}`);

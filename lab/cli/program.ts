@@ -1,15 +1,25 @@
 // The commands of `runbook-lab`: arguments, help and output.
+import { basename } from 'node:path';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { addFault } from '../faults/command.ts';
 import { serveAsRelay } from '../faults/relay.ts';
 import { operatorHost } from '../file/plan.ts';
-import { scriptPath } from '../location.ts';
-import { type LabRecord, noteLabsOfRoot, runningLabs, selectLab } from '../state/labs.ts';
-import { askSupervisor } from '../supervisor/control.ts';
+import { labProgram, scriptPath } from '../location.ts';
+import { sendCommand } from '../set-up/commands.ts';
+import { servePackages } from '../set-up/package-route.ts';
+import { explain, start } from '../set-up/start.ts';
+import {
+  type FileLabRecord,
+  labFiles,
+  labs,
+  noteLabsOfRoot,
+  runningLabs,
+  selectLab,
+} from '../state/labs.ts';
+import { endLab } from '../supervisor/launch.ts';
 import { reap } from '../supervisor/reaper.ts';
-import { supervise } from '../supervisor/supervise.ts';
+import { supervise } from '../supervisor/supervisor.ts';
 import { examples, labOption, printNote, readDuration } from '../system/command-line.ts';
-import { endLab } from './down.ts';
 import { type KubernetesOptions, runWithKubernetes } from './kubernetes.ts';
 import { prepare } from './prepare.ts';
 import { shell } from './shell.ts';
@@ -44,15 +54,20 @@ export function defineProgram(program: Command, args: readonly string[]): void {
     'run a command in a privileged container, where machines can start',
     { executableFile: scriptPath('run.sh', 'outer') },
   );
-  program.command('reap <name>', { hidden: true }).action(reap);
-  program.command('supervise', { hidden: true }).action(supervise);
+  program.command('reap <folder>', { hidden: true }).action(async (folder: string) => {
+    servePackages(basename(folder));
+    process.exit(await reap(labs, folder, [...labProgram, 'supervise', folder]));
+  });
+  program
+    .command('supervise <folder>', { hidden: true })
+    .action((folder: string) => supervise(labs, folder, { start, explain }));
   program
     .command('relay', { hidden: true })
     .action(() => serveAsRelay().then(() => process.exit()));
 }
 
 async function forwardToLab(lab: string | undefined, args: readonly string[]): Promise<void> {
-  const { code, stdout, stderr } = await askSupervisor(selectLab(lab).name, args);
+  const { code, stdout, stderr } = await sendCommand(selectLab(lab).name, args);
   process.stdout.write(stdout);
   process.stderr.write(stderr);
   process.exitCode = code;
@@ -102,9 +117,11 @@ function addRunning(program: Command, args: readonly string[]): void {
     .option('--all', 'every lab')
     .option('--json', 'print JSON')
     .action(async (options: Shared & { readonly all?: boolean }) => {
-      const labs = options.all ? runningLabs() : [selectLab(options.lab)];
-      await Promise.all(labs.map(endLab));
-      const ended = labs.map(({ name }) => name);
+      const chosen = options.all ? runningLabs() : [selectLab(options.lab)];
+      await Promise.all(
+        chosen.map((record) => endLab(labs, { record, folder: labFiles(record.name).folder })),
+      );
+      const ended = chosen.map(({ name }) => name);
       print(options, ended.map((name) => `${name} is down`).join('\n') || describeNoLabs(), {
         ended,
       });
@@ -114,9 +131,9 @@ function addRunning(program: Command, args: readonly string[]): void {
     .description('list the running labs')
     .option('--json', 'print JSON')
     .action((options: Shared) => {
-      const labs = runningLabs();
-      print(options, labs.map(summary).join('\n') || describeNoLabs(), {
-        labs: labs.map(describeLab),
+      const all = runningLabs();
+      print(options, all.map(summary).join('\n') || describeNoLabs(), {
+        labs: all.map(describeLab),
       });
     });
   program
@@ -159,8 +176,8 @@ function describeNoLabs(): string {
   return noteLabsOfRoot() ?? 'no lab is running';
 }
 
-function summary({ name, file, endsAt, hosts }: LabRecord): string {
-  const minutes = Math.ceil((Date.parse(endsAt) - Date.now()) / 60_000);
+function summary({ name, file, endsAt, hosts }: FileLabRecord): string {
+  const minutes = Math.ceil((endsAt - Date.now()) / 60_000);
   const lines = hosts.map((host) => `  ${host.address}  ${host.name}`);
   return [`${name}  ${file}  ends in ${minutes} min`, ...lines].join('\n');
 }

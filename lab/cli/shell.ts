@@ -1,12 +1,12 @@
 // `runbook-lab shell`: a shell or a command on a host, with the caller's streams.
 import { constants } from 'node:os';
-import { type LabRecord, labFiles } from '../state/labs.ts';
+import { type FileLabRecord, labFiles } from '../state/labs.ts';
 import { LabError } from '../system/error.ts';
 import { loadExeca } from '../system/run.ts';
 
 /** `wanted`: a host, or a group for its first host. Returns the command's exit code. */
 export async function shell(
-  { name, hosts }: LabRecord,
+  { name, hosts }: FileLabRecord,
   wanted: string,
   command: readonly string[],
 ): Promise<number> {

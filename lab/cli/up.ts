@@ -1,23 +1,20 @@
-// `runbook-lab up`: starts the reaper of a new lab, and follows the supervisor until the lab works.
-import { spawn } from 'node:child_process';
+// `runbook-lab up`: reads a lab file, and launches a supervisor for it.
 import { randomBytes } from 'node:crypto';
-import { closeSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs';
+import { closeSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { createInterface } from 'node:readline';
-import type { Readable } from 'node:stream';
 import * as shlex from 'shlex';
 import { type LabPlan, monitoringHost, operatorHost } from '../file/plan.ts';
 import { labProgram } from '../location.ts';
 import { findInotifyShortage } from '../machines/inotify.ts';
 import { listPackageServers } from '../machines/package-proxy.ts';
-import { type LabRecord, labFiles, layersFolder, runningLabs, writeRecord } from '../state/labs.ts';
+import type { FileLabSpec } from '../set-up/spec.ts';
+import { type FileLabRecord, labFiles, labs, labsFolder, layersFolder } from '../state/labs.ts';
+import { draftRecord, type StoredLab } from '../state/record.ts';
 import { computeKey } from '../state/set-up-key.ts';
 import { provideSetUp, retireSetUp } from '../state/set-ups.ts';
-import type { LabSpec, Progress, StartFailure } from '../supervisor/protocol.ts';
+import { endLab, launchLab } from '../supervisor/launch.ts';
 import { printNote } from '../system/command-line.ts';
-import { LabError, lastLines } from '../system/error.ts';
-import { statusOf } from '../system/processes.ts';
-import { endLab } from './down.ts';
+import { LabError, type LabErrorCode } from '../system/error.ts';
 import { prepare, printStage } from './prepare.ts';
 
 export type UpOptions = {
@@ -29,7 +26,7 @@ export type UpOptions = {
   readonly timeout: number;
 };
 
-export async function up(file: string, options: UpOptions): Promise<LabRecord> {
+export async function up(file: string, options: UpOptions): Promise<FileLabRecord> {
   const drill = process.env['RUNBOOK_DRILL'] || undefined;
   const plan = await planOf(file, options, drill !== undefined || options.monitoring === true);
   const layers = await prepare(plan);
@@ -37,22 +34,27 @@ export async function up(file: string, options: UpOptions): Promise<LabRecord> {
   if (shortage !== undefined) process.stderr.write(`runbook-lab: ${shortage}\n`);
   const notifications = drill && resolve(drill, 'notifications.jsonl');
   if (notifications) writeFileSync(notifications, '', { flag: 'a' });
-  runningLabs();
+  labs.sweep(labsFolder());
   const start = { plan, layers, notifications };
-  return await (plan.isReused ? startFromSetUp : startLab)(file, options, start);
+  const { record } = await (plan.isReused ? startFromSetUp : startLab)(file, options, start);
+  return record;
 }
 
-type Start = Pick<LabSpec, 'plan' | 'layers' | 'notifications' | 'saveTo' | 'restoreFrom'>;
+type Start = Pick<FileLabSpec, 'plan' | 'layers' | 'notifications' | 'saveTo' | 'restoreFrom'>;
 
 /** The first lab boots from the saved set-up too, so that no result depends on which scenario came first. */
-async function startFromSetUp(file: string, options: UpOptions, start: Start): Promise<LabRecord> {
+async function startFromSetUp(
+  file: string,
+  options: UpOptions,
+  start: Start,
+): Promise<StoredLab<FileLabRecord>> {
   const key = await computeKey(start.plan, start.layers);
   const setUp = await provideSetUp({
     cache: join(layersFolder(), 'set-ups'),
     key,
     onWait: () => printStage('waiting for another lab to save its setup'),
     make: async ({ folder, lock }) => {
-      await endLab(await startLab(file, options, { ...start, saveTo: folder }, lock));
+      await endLab(labs, await startLab(file, options, { ...start, saveTo: folder }, lock));
       // A file may have been edited before it was copied.
       return key === (await computeKey(start.plan, start.layers));
     },
@@ -67,15 +69,15 @@ async function startFromSetUp(file: string, options: UpOptions, start: Start): P
   }
 }
 
-/** Returns the name of the new lab. */
-function createLabFolder({ plan, layers }: Start): string {
-  const name = `lab-${randomBytes(3).toString('hex')}`;
-  const { folder, packageServers } = labFiles(name);
-  mkdirSync(folder, { mode: 0o700 });
-  const images = new Set(Object.values(layers).flatMap((each) => each.slice(-1)));
-  if (plan.deploy !== undefined)
-    writeFileSync(packageServers, [...images].flatMap(listPackageServers).join('\n'));
-  return name;
+function claimLab(file: string, options: UpOptions, plan: LabPlan): StoredLab<FileLabRecord> {
+  const record = {
+    ...draftRecord(`lab-${randomBytes(3).toString('hex')}`, 'machine', options.ttl),
+    file: resolve(file),
+    seed: options.seed ?? null,
+    hosts: plan.hosts.map(({ name, group, address }) => ({ name, group, address })),
+  };
+  const folder = labs.claim(labsFolder(), record);
+  return folder === undefined ? claimLab(file, options, plan) : { record, folder };
 }
 
 /** `lock`: a descriptor that stays open until the lab has ended. */
@@ -84,49 +86,22 @@ async function startLab(
   options: UpOptions,
   start: Start,
   lock?: number,
-): Promise<LabRecord> {
-  const name = createLabFolder(start);
-  const files = labFiles(name);
-  const [node, ...args] = labProgram;
-  const reaper = spawn(node, [...args, 'reap', name], {
-    detached: true,
-    stdio: ['pipe', 'pipe', openSync(files.log, 'a'), lock ?? 'ignore'],
-  });
-  // Opened now, because the reaper removes it after a crash.
-  const log = openSync(files.log, 'r');
-  const { pid, stdin, stdout } = reaper;
-  if (!(pid && stdin && stdout))
-    throw new LabError('machine-failed', `Could not start \`${node}\``);
-  const record: LabRecord = {
-    name,
-    file: resolve(file),
-    seed: options.seed ?? null,
-    endsAt: new Date(Date.now() + options.ttl).toISOString(),
-    hosts: start.plan.hosts.map((host) => ({
-      name: host.name,
-      group: host.group,
-      address: host.address,
-    })),
-    reaper: { pid, startTime: statusOf(pid)?.startTime ?? '' },
-  };
-  writeRecord(record);
-  const spec: LabSpec = {
-    record,
-    ...start,
-    timeoutMs: options.timeout,
-    keepsFailed: options.keep === true,
-  };
-  stdin.on('error', () => undefined).write(`${JSON.stringify(spec)}\n`);
-  try {
-    const failed = await follow(stdout, log);
-    if (failed === undefined) return record;
-    if (!failed.isKept) await endLab(record);
-    throw new LabError(failed.code, failed.message, failed.details);
-  } finally {
-    stdin.destroy();
-    stdout.destroy();
-    reaper.unref();
+): Promise<StoredLab<FileLabRecord>> {
+  const { record, folder } = claimLab(file, options, start.plan);
+  if (start.plan.deploy !== undefined) {
+    const images = new Set(Object.values(start.layers).flatMap((each) => each.slice(-1)));
+    const origins = [...images].flatMap(listPackageServers);
+    writeFileSync(labFiles(record.name).packageServers, origins.join('\n'));
   }
+  const outcome = await launchLab<FileLabRecord, FileLabSpec, FileLabRecord>(labs, folder, {
+    spec: { record, ...start, timeoutMs: options.timeout, keepsFailed: options.keep === true },
+    program: labProgram,
+    lock,
+    onStage: printStage,
+  });
+  if ('value' in outcome) return { record: outcome.value, folder };
+  const { kind, message, details, hint } = outcome.problem;
+  throw new LabError(kind as LabErrorCode, message, details, hint);
 }
 
 async function planOf(
@@ -152,30 +127,14 @@ async function planOf(
   );
 }
 
-async function follow(input: Readable, log: number): Promise<StartFailure | undefined> {
-  for await (const line of createInterface({ input })) {
-    const progress = JSON.parse(line) as Progress;
-    if ('isUp' in progress) return undefined;
-    if ('stage' in progress) printStage(progress.stage);
-    else return progress.error;
-  }
-  const details = lastLines(readFileSync(log, 'utf8'));
-  return {
-    code: 'machine-failed',
-    message: 'The lab ended while it was starting',
-    details,
-    isKept: false,
-  };
-}
-
 /** What `--json` prints. */
-export function describeLab({ name, file, seed, endsAt, hosts }: LabRecord) {
+export function describeLab({ name, file, seed, endsAt, hosts }: FileLabRecord) {
   const { login, scenarioShell } = labFiles(name);
   return {
     lab: name,
     file,
     seed,
-    endsAt,
+    endsAt: new Date(endsAt).toISOString(),
     isolation: 'machine',
     hosts,
     shell: shlex.quote(login(operatorHost)),

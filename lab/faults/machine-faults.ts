@@ -32,7 +32,7 @@ export class MachineFaults implements Injector<Fault> {
       command: [...labProgram, 'relay'],
     });
     for (const { name, machine } of hosts)
-      machine.listen({ onOff: () => this.#clearLost(name), onUp: () => {}, onGone: () => {} });
+      machine.listen({ onOff: () => this.#clearLost(name), onUp: () => {} });
   }
 
   /** Throws if the fault's hosts cannot have it now. Returns it with the usual spelling of its service. */

@@ -5,7 +5,7 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { scriptPath } from '../location.ts';
 import { LabError, lastLines } from '../system/error.ts';
-import { childrenOf, signalProcess } from '../system/processes.ts';
+import { childrenOf } from '../system/processes.ts';
 import { loadExeca, longLived, run } from '../system/run.ts';
 import { waitUntil } from '../system/wait.ts';
 import { suspectInotify } from './inotify.ts';
@@ -39,8 +39,6 @@ export type PowerListener = {
   readonly onOff: () => void;
   /** It has booted again. */
   readonly onUp: () => void;
-  /** It has been ended for good. */
-  readonly onGone: (reason: string) => void;
 };
 
 export class Machine {
@@ -51,7 +49,6 @@ export class Machine {
   #leader: number | undefined;
   #listener: PowerListener | undefined;
   #boots = 0;
-  #isEnded = false;
   /** The shutdown or boot that is under way. */
   #switching: Promise<unknown> = Promise.resolve();
   #layers: readonly string[] = [];
@@ -125,7 +122,6 @@ export class Machine {
     const { slot, folder, group, shared } = this.#options;
     const execa = await loadExeca();
     await plugIn(this.#options);
-    if (this.#isEnded) return;
     this.#boots += 1;
     const console = { file: join(folder, 'console'), append: true };
     // The control group of an earlier boot has children, and so cannot take a process.
@@ -138,7 +134,7 @@ export class Machine {
     });
     this.#child = child;
     // The promise would also wait for processes that have inherited the console.
-    child.nodeChildProcess.once('exit', (code, signal) => this.#wentOff(signal ?? code));
+    child.nodeChildProcess.once('exit', (code) => this.#wentOff(code));
   }
 
   /** Resolves when the machine accepts logins. */
@@ -172,25 +168,13 @@ export class Machine {
     return this.enter(['/bin/sh', '-c', '"$@"; exit', 'sh', ...args]).toSpliced(1, 0, '--no-fork');
   }
 
-  /** Stops the machine abruptly, as in a power failure. */
-  end(): void {
-    this.#isEnded = true;
-    const pid = this.#leader ?? this.#child?.pid;
-    if (pid === undefined) this.#listener?.onGone('it is off');
-    else signalProcess(pid, 'SIGKILL');
-  }
-
-  #wentOff(how: string | number | null): void {
+  #wentOff(code: number | null): void {
     this.#child = undefined;
     this.#leader = undefined;
-    if (this.#isEnded) {
-      this.#listener?.onGone(`it is off (${how})`);
-      return;
-    }
     this.#listener?.onOff();
     this.#inTurn(async () => {
       await unplug(this.#options);
-      if (how === rebootCode) await this.#bootAgain();
+      if (code === rebootCode) await this.#bootAgain();
     }).catch((error) => process.stderr.write(`${this.name} stays off: ${error}\n`));
   }
 

@@ -1,80 +1,104 @@
-// The socket of a running lab. It takes the arguments of `runbook-lab fault` and `record`, from the real host or from a scenario.
+// Both ends of a supervisor's control socket: HTTP in the lab's folder, for commands and for curl in scripts. Access to
+// the socket means control over the lab, so only the folder's owner has it, unless it is shared with a host.
 import { once } from 'node:events';
-import { chmodSync, openSync, readFileSync, writeFileSync } from 'node:fs';
-import { createServer, type IncomingMessage, request } from 'node:http';
-import { join } from 'node:path';
+import { chmodSync, existsSync, linkSync, openSync } from 'node:fs';
+import { createServer, type IncomingMessage, request, type ServerResponse } from 'node:http';
 import { json, text } from 'node:stream/consumers';
-import type { LabState } from '../audit/recorder.ts';
-import { addFault } from '../faults/command.ts';
-import type { MachineFaults } from '../faults/machine-faults.ts';
-import { scriptPath } from '../location.ts';
-import { labFiles } from '../state/labs.ts';
-import { runCommandLine } from '../system/command-line.ts';
-import { LabError } from '../system/error.ts';
+import { supervisorFiles } from '../state/record.ts';
+import type { Outcome, Problem } from './protocol.ts';
 
-type Answer = { code: number; stdout: string; stderr: string };
+/** In bytes, on Linux. */
+export const longestSocketPath = 107;
 
-/** Through a descriptor, because the path of a socket is limited to 107 bytes. */
-function socketOf(lab: string): string {
-  return `/proc/self/fd/${openSync(labFiles(lab).control, 'r')}/socket`;
-}
+export type ControlRequest = {
+  readonly method: string;
+  readonly path: string;
+  readonly body: string;
+  /** Calls the listener if the request fails, or if its sender is gone before the answer. */
+  readonly onFailure: (listener: () => void) => void;
+};
 
 export async function serveControl(
-  lab: string,
-  faults: MachineFaults,
-  record: () => Promise<LabState>,
+  folder: string,
+  explain: (error: unknown) => Problem,
+  answer: (request: ControlRequest) => Promise<object>,
 ): Promise<void> {
-  const client = readFileSync(scriptPath('control-client.sh'));
-  writeFileSync(join(labFiles(lab).control, 'runbook-lab'), client, { mode: 0o755 });
-  const server = createServer((incoming, response) => {
-    text(incoming)
-      .then((body) => answer(body.split('\0').slice(0, -1), faults, record))
-      .then(
-        (result) => response.end(JSON.stringify(result)),
-        () => response.destroy(),
-      );
-  });
-  const path = socketOf(lab);
-  await once(server.listen(path), 'listening');
-  // On the real host, only root can enter the lab's folder.
-  chmodSync(path, 0o666);
+  const respond = async (incoming: IncomingMessage, response: ServerResponse): Promise<void> => {
+    // Scripts ask for the message alone.
+    const isPlain = incoming.headers.accept === 'text/plain';
+    try {
+      const value = await answer(await readRequest(incoming, response));
+      const message = 'message' in value ? value.message : '';
+      response.writeHead(200).end(isPlain ? `${message}\n` : JSON.stringify(value));
+    } catch (error) {
+      const problem = explain(error);
+      response
+        .writeHead(problem.kind === 'usage' ? 400 : 409)
+        .end(isPlain ? describeProblem(problem) : JSON.stringify(problem));
+    }
+  };
+  const server = createServer((incoming, response) => void respond(incoming, response));
+  await once(server.listen(locateSocket(folder)), 'listening');
 }
 
-async function answer(
-  args: readonly string[],
-  faults: MachineFaults,
-  record: () => Promise<LabState>,
-): Promise<Answer> {
-  const result = { code: 0, stdout: '', stderr: '' };
-  const writeOut = (more: string): void => {
-    result.stdout += more;
-  };
-  const writeErr = (more: string): void => {
-    result.stderr += more;
-  };
-  result.code = await runCommandLine(args, { writeOut, writeErr }, (program) => {
-    addFault(program, async (work) => writeOut(await work(faults)));
-    program
-      .command('record', { hidden: true })
-      .action(async () => writeOut(`${JSON.stringify(await record())}\n`));
-  });
-  return result;
+/** Gives the socket to every user of a host that has `target`, a folder in the lab's own. */
+export function shareControl(folder: string, target: string): void {
+  const { socket } = supervisorFiles(folder);
+  const shared = supervisorFiles(target).socket;
+  chmodSync(socket, 0o666);
+  if (!existsSync(shared)) linkSync(socket, shared);
 }
 
-export async function askSupervisor(lab: string, args: readonly string[]): Promise<Answer> {
+export type Question = {
+  readonly method: 'GET' | 'POST';
+  readonly path: string;
+  readonly body?: string | undefined;
+  readonly timeoutMs: number;
+};
+
+/** `silence`: why there was no answer. */
+export async function askSupervisor<Value>(
+  folder: string,
+  { method, path, body, timeoutMs }: Question,
+): Promise<Outcome<Value> | { readonly silence: string }> {
+  const signal = AbortSignal.timeout(timeoutMs);
   try {
-    const sent = request({
-      socketPath: socketOf(lab),
-      method: 'POST',
-      signal: AbortSignal.timeout(300_000),
-    });
-    sent.end(args.map((word) => `${word}\0`).join(''));
-    const [response] = (await once(sent, 'response')) as [IncomingMessage];
-    return (await json(response)) as Answer;
-  } catch {
-    throw new LabError(
-      'machine-failed',
-      `\`${lab}\` does not answer: it may be starting or ending`,
-    );
+    const sent = request({ socketPath: locateSocket(folder), method, path, signal, agent: false });
+    const [response] = (await once(sent.end(body), 'response')) as [IncomingMessage];
+    // A later error also ends the response.
+    sent.on('error', () => {});
+    const answer = await json(response);
+    return response.statusCode === 200
+      ? { value: answer as Value }
+      : { problem: answer as Problem };
+  } catch (error) {
+    if (signal.aborted) return { silence: `no answer within ${timeoutMs} ms` };
+    return { silence: (error as Error).message };
   }
+}
+
+/** A path that is too long leads through a descriptor of the folder. */
+function locateSocket(folder: string): string {
+  const { socket } = supervisorFiles(folder);
+  if (Buffer.byteLength(socket) <= longestSocketPath) return socket;
+  return supervisorFiles(`/proc/self/fd/${openSync(folder, 'r')}`).socket;
+}
+
+async function readRequest(
+  incoming: IncomingMessage,
+  response: ServerResponse,
+): Promise<ControlRequest> {
+  return {
+    method: incoming.method ?? '',
+    path: incoming.url ?? '',
+    body: await text(incoming),
+    onFailure: (listener) =>
+      response.once('close', () => {
+        if (!response.writableFinished || response.statusCode !== 200) listener();
+      }),
+  };
+}
+
+function describeProblem({ message, details, hint }: Problem): string {
+  return `${[message, ...details, ...(hint === undefined ? [] : [`hint: ${hint}`])].join('\n')}\n`;
 }

@@ -1,27 +1,34 @@
-// What `up` and the supervisor tell each other, as lines of JSON.
-import type { LabPlan } from '../file/plan.ts';
-import type { LabRecord } from '../state/labs.ts';
-import type { LabError } from '../system/error.ts';
+// What a command and a supervisor tell each other. During the start, these are lines of JSON on the supervisor's stdin
+// and stdout; afterwards, HTTP on its control socket.
+import type { LabRecord } from '../state/record.ts';
+import type { ProcessIdentity } from '../system/identity.ts';
 
-export type LabSpec = {
-  readonly record: LabRecord;
-  readonly plan: LabPlan;
-  /** By host. */
-  readonly layers: Readonly<Record<string, readonly string[]>>;
-  /** A file that outlives the lab. */
-  readonly notifications: string | undefined;
-  /** A folder: the lab only makes a set-up, saves it there, and shuts its hosts down. */
-  readonly saveTo?: string;
-  /** Such a folder, from which the hosts boot. */
-  readonly restoreFrom?: string;
-  /** For each script, and each wait. */
-  readonly timeoutMs: number;
-  readonly keepsFailed: boolean;
+/** What a program asks of its supervisor. It adds its own fields. */
+export type LabSpec<R extends LabRecord> = { readonly record: R };
+
+/** The first line from the command. */
+export type Order<Spec> = {
+  readonly spec: Spec;
+  /** A process with which the lab ends. */
+  readonly owner?: ProcessIdentity | undefined;
+  /** A folder outside the lab's own that root in its sandbox may change. */
+  readonly writable?: string | undefined;
 };
 
-export type StartFailure = Pick<LabError, 'code' | 'message' | 'details'> & {
-  readonly isKept: boolean;
+/** The second line. If stdin ends before it, the command is gone, and the lab ends. */
+export const release = 'release';
+
+/** An expected error, on its way to a command. The program defines the kinds; `usage` is the caller's mistake. */
+export type Problem = {
+  readonly kind: string;
+  readonly message: string;
+  readonly details: readonly string[];
+  readonly hint?: string | undefined;
 };
 
-export type Progress =
-  { readonly stage: string } | { readonly isUp: true } | { readonly error: StartFailure };
+export type Outcome<Value> = { readonly value: Value } | { readonly problem: Problem };
+
+/** `stays`: whether the lab goes on without the command. */
+export type StartOutcome<Ready> = Outcome<Ready> & { readonly stays: boolean };
+
+export type StartEvent<Ready> = { readonly stage: string } | StartOutcome<Ready>;

@@ -23,7 +23,8 @@ export async function runCommandLine(
       streams.writeErr(`runbook-lab: this is a bug in runbook-lab\n${(error as Error).stack}\n`);
       return 70;
     }
-    streams.writeErr(`runbook-lab: ${[error.message, ...error.details].join('\n  ')}\n`);
+    const lines = [error.message, ...error.details, ...(error.hint ? [error.hint] : [])];
+    streams.writeErr(`runbook-lab: ${lines.join('\n  ')}\n`);
     return error.code === 'usage' ? 2 : 3;
   }
 }

@@ -3,6 +3,10 @@
 export type LabErrorCode =
   | 'usage'
   | 'fault-failed'
+  | 'home-failed'
+  | 'host-failed'
+  | 'private-files'
+  | 'supervisor-failed'
   | 'image-failed'
   | 'machine-failed'
   | 'filter-missing'
@@ -15,12 +19,15 @@ export class LabError extends Error {
   readonly code: LabErrorCode;
   /** Printed as they are, such as the end of a log. */
   readonly details: readonly string[];
+  /** A cure that needs none of the caller's options. */
+  readonly hint: string | undefined;
 
-  constructor(code: LabErrorCode, message: string, details: readonly string[] = []) {
+  constructor(code: LabErrorCode, message: string, details: readonly string[] = [], hint?: string) {
     super(message);
     this.name = 'LabError';
     this.code = code;
     this.details = details;
+    this.hint = hint;
   }
 }
 

@@ -37,7 +37,9 @@ export function statusOf(
   const { 0: state = '', 19: startTime } = read(`/proc/${pid}/stat`)
     .replace(/^.*\) /s, '')
     .split(' ');
-  return startTime === undefined || state === 'Z' ? undefined : { state, startTime };
+  return startTime === undefined || state === 'Z' || state === 'X'
+    ? undefined
+    : { state, startTime };
 }
 
 /** Whether the caller is an ordinary user, and root runs a command line like this one outside any container. */

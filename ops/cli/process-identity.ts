@@ -22,13 +22,8 @@ export function isAlive(identity: ProcessIdentity): boolean {
 
 /** Identifies the pid namespace: for two processes with equal values, a pid means the same process. */
 export function pidView(): string {
-  return namespaceOf('pid');
-}
-
-/** The identifier of a process's namespace, by default of this process; `none` if it cannot be read. */
-export function namespaceOf(kind: 'pid' | 'net', pid: number | 'self' = 'self'): string {
   try {
-    return readlinkSync(`/proc/${pid}/ns/${kind}`);
+    return readlinkSync('/proc/self/ns/pid');
   } catch {
     return 'none';
   }

@@ -1,4 +1,4 @@
-// HTTP client with a deadline, over TCP or a unix socket. `fetch` would double the startup time of every command.
+// HTTP client with a deadline. `fetch` would double the startup time of every command.
 
 import { Agent, type IncomingHttpHeaders, request } from 'node:http';
 import { credentials, secureAgent, serverName } from './credentials.ts';
@@ -13,8 +13,6 @@ export type Call = {
   readonly method?: 'GET' | 'POST' | 'DELETE' | 'OPTIONS';
   /** `http://host:port/path`. */
   readonly url: string;
-  /** Connects to this unix socket instead of the host in the URL. */
-  readonly socketPath?: string;
   readonly body?: unknown;
   /** Timeout in milliseconds. */
   readonly timeoutMs: number;
@@ -61,8 +59,7 @@ export function setGuard(next: Guard | undefined): void {
 
 /** Resolves with the response, whatever its status. Rejects with NoAnswer if there is none in time. */
 export function call(options: Call, send = sendRequest): Promise<Answer> {
-  const isToNode = options.socketPath === undefined && !options.anonymous;
-  return guard && isToNode ? guard(options, send) : send(options);
+  return guard && !options.anonymous ? guard(options, send) : send(options);
 }
 
 /** With Node's client, and without the guard: commands use `call`. */
@@ -78,12 +75,10 @@ export function sendRequest(options: Call): Promise<Answer> {
     ...(options.url.startsWith('https:')
       ? { agent: secureAgent(), ...serverName(Number(new URL(options.url).port)) }
       : { agent }),
-    ...(options.socketPath === undefined ? {} : { socketPath: options.socketPath }),
     headers: {
       ...(body === undefined ? {} : { 'content-type': 'application/json' }),
       ...(body === undefined ? {} : { 'content-length': Buffer.byteLength(body) }),
-      // The supervisor's socket needs no credentials, so it must not receive any.
-      ...(options.socketPath === undefined && !options.anonymous ? credentials() : {}),
+      ...(options.anonymous ? {} : credentials()),
       ...options.headers,
     },
     signal: AbortSignal.timeout(options.timeoutMs),

@@ -5,7 +5,7 @@ import { join, relative, resolve } from 'node:path';
 import { execa } from 'execa';
 import pc from 'picocolors';
 import { expect } from 'vitest';
-import { readRecord } from '../../ops/testbed/state/record.ts';
+import { clusters } from '../../ops/testbed/state/record.ts';
 import { type RunbookReport, type RunReport, runReportSchema } from '../../runner/index.ts';
 import { findFailedGuard } from '../../runner/model/report.ts';
 import { formatTrouble } from '../../runner/results/report/step-trouble.ts';
@@ -16,7 +16,7 @@ import { firstSeed } from '../support/seeds.ts';
 /** Idle machines would live as long as this process, so they are ended. */
 export async function expectNoClusterIn(home: string): Promise<void> {
   const names = await readdir(home);
-  expect(names.filter((name) => readRecord(join(home, name))?.phase !== 'idle')).toEqual([]);
+  expect(names.filter((name) => clusters.read(join(home, name))?.phase !== 'idle')).toEqual([]);
   const ops = execa({ cwd: root, env: { ENGRAM_OPS_HOME: home } });
   if (names.length > 0) await ops('ops/bin/engram-ops', ['cluster', 'down', '--all']);
   expect(await processesWith('ENGRAM_OPS_HOME', home)).toEqual([]);

@@ -133,7 +133,7 @@ describe('nothing is left', needsMachines, () => {
 
   test.for(['down', 'SIGKILL'])('after %s', async (how) => {
     await lab('up', bare('true'));
-    const { reaper } = JSON.parse(
+    const { supervisor: reaper } = JSON.parse(
       readFileSync(join(labEnv.RUNBOOK_LAB_HOME, `${labs()[0]}/lab.json`), 'utf8'),
     );
     const groups = () => globSync(`/sys/fs/cgroup/{,*/}runbook-lab-${reaper.pid}-*`);

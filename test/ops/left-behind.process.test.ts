@@ -4,6 +4,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { waitUntil } from '../../scripts/processes/wait-until.ts';
+import { processesWith } from '../support/find-processes.ts';
 import {
   createOps,
   describeInModes,
@@ -143,6 +144,16 @@ describeInModes('in %s isolation', (mode) => {
     const pid = Number(/\/proc\/(\d+)\//.exec(supervisor)?.[1]);
     process.kill(pid, 'SIGSTOP');
     expect((await ops.run(['cluster', 'down'])).code).toBe(0);
+    await ops.expectNothingLeft();
+  });
+
+  test('a supervisor that crashes leaves nothing, even without a further command', async () => {
+    const ops = await freshOps();
+    await ops.json(up);
+    await ops.run(['node', 'pause', 'node-2']);
+    const supervisors = await processesWith('ENGRAM_OPS_SUPERVISOR', ops.home);
+    expect(supervisors).toHaveLength(1);
+    for (const pid of supervisors) process.kill(pid, 'SIGKILL');
     await ops.expectNothingLeft();
   });
 

@@ -47,9 +47,11 @@ test('npm has nothing to run, and to ask about, where the package is installed',
 test('the package has the files that its programs look for, and no sources', async () => {
   const files = await packedFiles();
   expect(relative(root, mainProgram)).toBe('ops/main.ts');
-  for (const path of [...Object.values(programs), scriptPath('boot.sh')].map((absolute) =>
-    relative(root, absolute),
-  ))
+  for (const path of [
+    ...Object.values(programs),
+    scriptPath('boot.sh'),
+    scriptPath('host.sh', 'namespaces'),
+  ].map((absolute) => relative(root, absolute)))
     expect(files.filter((file) => file === path || file.startsWith(`${path}/`))).not.toEqual([]);
   for (const path of ['LICENSE', 'README.md', ...Object.values(facts.bin)])
     expect(files).toContain(path);

@@ -1,18 +1,18 @@
 // `cluster down`: ends a cluster in any state and removes all of its files.
 
+import { endLab } from '../../../lab/index.ts';
 import { Failure } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
 import {
   allClusters,
+  asFailure,
+  clusters,
   describeNoClusters,
-  destroyCluster,
-  hasEnded,
   homeFolder,
   isInside,
-  requestEnd,
+  requestRelease,
   type SelectedCluster,
   selectCluster,
-  sweep,
 } from '../../testbed/index.ts';
 
 export type DownOptions = {
@@ -21,11 +21,8 @@ export type DownOptions = {
   readonly json?: boolean;
 };
 
-/** Time that the supervisor has to exit on request before it is killed. */
-const askTimeoutMs = 8_000;
-
 export async function clusterDown(options: DownOptions): Promise<void> {
-  const swept = sweep(homeFolder());
+  const swept = clusters.sweep(homeFolder());
   const gone = options.cluster !== undefined && swept.includes(options.cluster);
   const chosen = options.all ? allClusters() : gone ? [] : [selectCluster(options.cluster)];
   for (const { record } of chosen) {
@@ -38,7 +35,7 @@ export async function clusterDown(options: DownOptions): Promise<void> {
       },
     );
   }
-  await Promise.all(chosen.map((cluster) => endCluster(cluster, options.all ? 'now' : 'release')));
+  await Promise.all(chosen.map((cluster) => endCluster(cluster, !options.all)));
   const ended = chosen.map(({ record }) => record.name);
   if (options.json) printJson({ ended, swept });
   else {
@@ -48,10 +45,7 @@ export async function clusterDown(options: DownOptions): Promise<void> {
   }
 }
 
-async function endCluster(chosen: SelectedCluster, how: 'now' | 'release'): Promise<void> {
-  const { supervisor, createdAt } = chosen.record;
-  const answer = await requestEnd(chosen, how);
-  if (answer === 'stays') return;
-  if (answer === 'ends') await hasEnded(supervisor, askTimeoutMs);
-  await destroyCluster(chosen.folder, { child: undefined, supervisor, createdAt });
+async function endCluster(chosen: SelectedCluster, mayStay: boolean): Promise<void> {
+  if (mayStay && (await requestRelease(chosen))) return;
+  await endLab(clusters, chosen).catch((error: unknown) => Promise.reject(asFailure(error)));
 }

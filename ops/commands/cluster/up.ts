@@ -1,22 +1,26 @@
 // `cluster up`: claims a name, starts the supervisor and prints the result.
 import { resolve } from 'node:path';
 import * as shlex from 'shlex';
+import {
+  draftRecord,
+  type Isolation,
+  kindOf,
+  whyNoNamespaces,
+  whyNoPacketFilter,
+} from '../../../lab/index.ts';
 import { parseDuration } from '../../cli/duration.ts';
 import { Failure } from '../../cli/failure.ts';
 import { interruptible } from '../../cli/interruption.ts';
 import { dim, print, printJson, table } from '../../cli/output.ts';
-import { identifyProcess, pidView } from '../../cli/process-identity.ts';
 import {
-  type ClusterRecord,
+  asFailure,
   type ClusterSpec,
   checkClusterName,
-  claimCluster,
   clusterFiles,
+  clusters,
   createHome,
   type Installed,
-  type Isolation,
-  kindOf,
-  launchSupervisor,
+  launchCluster,
   makeSecrets,
   operatorPrefix,
   outsidePid,
@@ -27,8 +31,7 @@ import {
   type Ready,
   readRelease,
   reuseIdleMachines,
-  sweep,
-  whyNoPacketFilter,
+  whyNoMachines,
   withRoomIn,
 } from '../../testbed/index.ts';
 import { drawWorld, type World, type WorldOptions } from './world/draw.ts';
@@ -79,7 +82,7 @@ export async function clusterUp(options: UpOptions): Promise<void> {
   const home = createHome();
   const isolation =
     hosts === 'namespaces-or-loopback'
-      ? await preferNamespaces(home)
+      ? await preferNamespaces()
       : await requireAvailable(isolationOf[hosts], home);
   if (installed !== 'all' && isolation !== 'machine')
     throw new Failure('could-not', 'Only machines can be without Engram', {
@@ -96,20 +99,19 @@ export async function clusterUp(options: UpOptions): Promise<void> {
   const owner = isReusable ? options.reuseWhile : undefined;
   const hostsAre = { version, start, base, secrets, tls, installed, monitoring, owner, livedIn };
   const { nodes, spares, spaces, dataVolume } = world;
-  const { folder, ready } = await startCluster(home, options.name, (name) => ({
+  const { folder, ready } = await startCluster(home, options.name, {
     ...hostsAre,
     nodes: nodes.length,
     spaces,
     dataVolume,
-    record: draftRecord({
-      name,
-      isolation,
+    record: {
+      // The name is chosen later.
+      ...draftRecord('', isolation, ttl),
       profile,
-      ids: [...nodes, ...spares],
-      ttl,
-      apiKey: secrets?.apiKey,
-    }),
-  }));
+      ...(secrets && { apiKey: secrets.apiKey }),
+      hosts: [...nodes, ...spares].map((id) => ({ id, address: '', url: '' })),
+    },
+  });
   const started = Math.round(performance.now() - began);
   if (isolation === 'loopback') process.stderr.write(loopbackWarning);
   if (options.json) printJson(asJson(ready, world, folder, started));
@@ -144,18 +146,14 @@ function fitToHosts(world: World, { dataVolume }: UpOptions, isolation: Isolatio
 async function startCluster(
   home: string,
   name: string | undefined,
-  specFor: (name: string) => ClusterSpec,
+  spec: ClusterSpec,
 ): Promise<{ readonly folder: string; readonly ready: Ready }> {
-  const spec = specFor('');
   // Idle machines keep the name of their first cluster.
   const reused = spec.owner && name === undefined ? await reuseIdleMachines(spec) : undefined;
   if (reused !== undefined) return reused;
   return await interruptible(async (interrupted) => {
-    sweep(home);
-    return await withRoomIn(home, async () => {
-      const { folder, record } = claimCluster(home, name, (free) => specFor(free).record);
-      return { folder, ready: await launchSupervisor(folder, { ...spec, record }, interrupted) };
-    });
+    clusters.sweep(home);
+    return await withRoomIn(home, () => launchCluster(home, name, spec, interrupted));
   });
 }
 
@@ -177,7 +175,7 @@ function readMonitoring(
 
 async function requireAvailable(wish: Isolation, home: string): Promise<Isolation> {
   if (wish === 'loopback') return wish;
-  const reason = await kindOf({ isolation: wish }).whyUnavailable(home);
+  const reason = await (wish === 'machine' ? whyNoMachines(home) : probeNamespaces());
   if (reason === undefined) return wish;
   if (wish === 'machine')
     throw new Failure('could-not', `This system cannot run machines: ${reason}`, {
@@ -188,9 +186,9 @@ async function requireAvailable(wish: Isolation, home: string): Promise<Isolatio
   });
 }
 
-async function preferNamespaces(home: string): Promise<Isolation> {
+async function preferNamespaces(): Promise<Isolation> {
   const reasons = await Promise.all([
-    kindOf({ isolation: 'namespace' }).whyUnavailable(home),
+    probeNamespaces(),
     // On loopback, the nodes filter their traffic themselves.
     whyNoPacketFilter(),
   ]);
@@ -202,31 +200,8 @@ async function preferNamespaces(home: string): Promise<Isolation> {
   return 'loopback';
 }
 
-function draftRecord(given: {
-  readonly name: string;
-  readonly isolation: Isolation;
-  readonly profile: Profile;
-  readonly ids: readonly string[];
-  readonly ttl: number;
-  readonly apiKey: string | undefined;
-}): ClusterRecord {
-  const supervisor = identifyProcess(process.pid);
-  if (supervisor === undefined) throw new Error('this process cannot see itself');
-  const { name, isolation, profile } = given;
-  const createdAt = Date.now();
-  return {
-    name,
-    phase: 'starting',
-    supervisor,
-    pidView: pidView(),
-    isolation,
-    profile,
-    createdAt,
-    endsAt: createdAt + given.ttl,
-    sandbox: {},
-    ...(given.apiKey === undefined ? {} : { apiKey: given.apiKey }),
-    hosts: given.ids.map((id) => ({ id, address: '', url: '' })),
-  };
+function probeNamespaces(): Promise<string | undefined> {
+  return whyNoNamespaces().catch((error: unknown) => Promise.reject(asFailure(error)));
 }
 
 function asJson({ record, nodes }: Ready, world: World, folder: string, started: number) {
@@ -248,7 +223,7 @@ function asJson({ record, nodes }: Ready, world: World, folder: string, started:
             '--noproxy',
             '*',
             '--unix-socket',
-            clusterFiles(folder).control,
+            clusterFiles(folder).socket,
             'http://localhost/record',
           ])
         : '',

@@ -1,10 +1,10 @@
-// Client of the cluster supervisor's control socket.
-import { Failure, type FailureKind } from '../../cli/failure.ts';
-import { type Answer, call, NoAnswer } from '../../client/http.ts';
+// The requests that commands send to the supervisor of a cluster.
+import { askSupervisor } from '../../../lab/index.ts';
+import { Failure } from '../../cli/failure.ts';
 import type { FaultRequest } from '../faults/cluster-faults.ts';
 import type { FaultOutcome, ListedFault } from '../faults/fault.ts';
 import type { Done } from '../nodes/node-host.ts';
-import { clusterFiles } from '../state/layout.ts';
+import { unwrap } from '../state/lab-failure.ts';
 import type { SelectedCluster } from '../state/record.ts';
 import type { ClusterSpec } from '../state/spec.ts';
 import type { ClusterStatus, Ready } from '../supervisor/control-contract.ts';
@@ -15,7 +15,6 @@ const timeoutsMs = {
   faults: 180_000,
   up: 300_000,
   answer: 10_000,
-  end: 3_000,
 } as const;
 const noSupervisor = 'NO_SUPERVISOR';
 
@@ -58,18 +57,12 @@ export async function changeFaults(
   return outcomes;
 }
 
-/**
- * Requests the end of the cluster. With `release`, its machines may stay for the next one.
- * Resolves to what the supervisor does, or to `silent` if it does not answer.
- */
-export async function requestEnd(
-  chosen: SelectedCluster,
-  how: 'now' | 'release',
-): Promise<'ends' | 'stays' | 'silent'> {
-  const mayReset = how === 'release' && chosen.record.sandbox.operator !== undefined;
-  return request(chosen, 'POST', `/end/${how}`, mayReset ? timeoutsMs.verb : timeoutsMs.end).then(
-    (answer) => ((answer as Done).changed ? 'ends' : 'stays'),
-    () => 'silent',
+/** Ends the cluster, and leaves its machines for the next one. False if that is not possible: the caller must end it. */
+export async function requestRelease(chosen: SelectedCluster): Promise<boolean> {
+  if (chosen.record.sandbox.operator === undefined) return false;
+  return await request(chosen, 'POST', '/release', timeoutsMs.verb).then(
+    (answer) => (answer as Done).changed,
+    () => false,
   );
 }
 
@@ -80,7 +73,7 @@ export async function requestReuse(
 ): Promise<Ready | undefined> {
   try {
     const answer = (await request(chosen, 'POST', '/reuse', timeoutsMs.up, spec)) as Done | Ready;
-    return 'event' in answer ? answer : undefined;
+    return 'record' in answer ? answer : undefined;
   } catch (error) {
     if (error instanceof Failure && error.code === noSupervisor) return undefined;
     throw error;
@@ -94,34 +87,16 @@ async function request(
   timeoutMs: number,
   body?: unknown,
 ): Promise<unknown> {
-  const socketPath = clusterFiles(chosen.folder).control;
-  let answer: Answer;
-  try {
-    answer = await call({
-      method,
-      url: `http://supervisor${path}`,
-      socketPath,
-      timeoutMs,
-      body,
-    });
-  } catch (error) {
-    if (!(error instanceof NoAnswer)) throw error;
-    throw new Failure(
-      'could-not',
-      `The supervisor of \`${chosen.record.name}\` does not answer: ${error.message}`,
-      {
-        code: noSupervisor,
-        hint: `end the cluster with \`engram-ops cluster down --cluster ${chosen.record.name}\``,
-      },
-    );
-  }
-  const data = JSON.parse(answer.text) as unknown;
-  if (answer.status === 200) return data;
-  const error = data as {
-    kind: FailureKind;
-    message: string;
-    details: readonly string[];
-    hint?: string;
-  };
-  throw new Failure(error.kind, error.message, { details: error.details, hint: error.hint });
+  const { name } = chosen.record;
+  const question = { method, path, timeoutMs, body: JSON.stringify(body) };
+  const answer = await askSupervisor(chosen.folder, question);
+  if (!('silence' in answer)) return unwrap(answer);
+  throw new Failure(
+    'could-not',
+    `The supervisor of \`${name}\` does not answer: ${answer.silence}`,
+    {
+      code: noSupervisor,
+      hint: `end the cluster with \`engram-ops cluster down --cluster ${name}\``,
+    },
+  );
 }

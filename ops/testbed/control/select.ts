@@ -1,21 +1,13 @@
 // Selects the cluster for a command.
-import { join } from 'node:path';
 import { isRunByRoot } from '../../../lab/index.ts';
 import { Failure } from '../../cli/failure.ts';
-import { homeFolder, listHome } from '../state/home.ts';
+import { homeFolder } from '../state/home.ts';
 import { clusterFiles } from '../state/layout.ts';
-import { readRecord, type SelectedCluster, usesTls } from '../state/record.ts';
-import { sweep } from './sweep.ts';
+import { clusters, type SelectedCluster, usesTls } from '../state/record.ts';
 
 /** All clusters with a living supervisor. Removes dead ones first. */
 export function allClusters(): readonly SelectedCluster[] {
-  const home = homeFolder();
-  sweep(home);
-  return listHome(home).flatMap((name) => {
-    const folder = join(home, name);
-    const record = name.startsWith('.') ? undefined : readRecord(folder);
-    return record === undefined ? [] : [{ record, folder }];
-  });
+  return clusters.list(homeFolder());
 }
 
 /** Only root can read the folders of its clusters. */

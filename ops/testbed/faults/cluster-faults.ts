@@ -4,11 +4,11 @@ import {
   FaultRegistry,
   type FaultSelector,
   isSelected,
+  kindOf,
   NetworkFaults,
 } from '../../../lab/index.ts';
 import { ports } from '../../client/ports.ts';
 import { mainProgram } from '../../location.ts';
-import { kindOf } from '../hosts/kinds.ts';
 import type { Cluster } from '../nodes/cluster.ts';
 import {
   amountOf,

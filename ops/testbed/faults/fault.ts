@@ -4,8 +4,7 @@ import type { ActiveFault, Fault } from '../../../lab/index.ts';
 
 type NodeFault = {
   readonly host: string;
-} & /** Connections to and from other nodes only: the datagrams of the failure detector still arrive. */
-(
+} /** Connections to and from other nodes only: the datagrams of the failure detector still arrive. */ & (
   | { readonly kind: 'blocked-tcp' }
   | {
       readonly kind: 'slow-tcp' | 'slow-disk' | 'lagging-replica' | 'clock-skew';

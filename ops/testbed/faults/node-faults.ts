@@ -1,7 +1,7 @@
 // Converts faults to the body of `POST /__test__/faults` for each node. Pure functions.
 import type { NodeFaultsInput } from '../../../cluster/contract.ts';
-import { type LinkEffect, linkEffects } from '../../../lab/index.ts';
-import type { HostRecord, Isolation } from '../state/record.ts';
+import { type Isolation, type LinkEffect, linkEffects } from '../../../lab/index.ts';
+import type { HostRecord } from '../state/record.ts';
 import type { ClusterFault } from './fault.ts';
 
 type Link = NonNullable<NodeFaultsInput['links']>[number];

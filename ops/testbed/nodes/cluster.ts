@@ -1,4 +1,4 @@
-// What the three kinds of hosts have in common. The rest of the testbed asks only through these interfaces.
+// What a test cluster is on every kind of host. The rest of the testbed asks only through these interfaces.
 import type { LabState, Machine } from '../../../lab/index.ts';
 import type { ClusterRecord } from '../state/record.ts';
 import type { ClusterSpec } from '../state/spec.ts';
@@ -7,21 +7,14 @@ import type { NodeHost } from './node-host.ts';
 
 export type Variables = Readonly<Record<string, string>>;
 
-export interface HostKind {
-  /** Whether every node has a network and pids of its own, in a sandbox that commands have to enter. */
-  readonly isIsolated: boolean;
-  /** Undefined if this system can run such hosts. `home`: the folder of all clusters. */
-  whyUnavailable(home: string): Promise<string | undefined>;
-  /** Prepares the sandbox, and returns the command prefix that creates it for the supervisor. */
-  supervisorPrefix(spec: ClusterSpec, folder: string): readonly string[];
+/** Engram on one kind of host. */
+export interface Installation {
   /** In the supervisor: creates the hosts, and all files that a node needs at its start. */
   create(spec: ClusterSpec, folder: string): Promise<Cluster>;
   /** Variables that the sandbox adds to the caller's. */
   environment(record: ClusterRecord, folder: string): Variables;
-  /** Command prefix that enters the sandbox, and can be followed by variables. Entering would lose the directory. */
-  enter(record: ClusterRecord, directory: string): readonly string[];
-  /** Removes what the hosts leave outside the cluster's folder after the supervisor has ended. */
-  removeRemains(record: ClusterRecord, folder: string): void;
+  /** Further assignments, for a command that enters the sandbox from outside. */
+  readonly onEntering?: readonly string[];
 }
 
 export type Cluster = {
@@ -34,8 +27,6 @@ export type Cluster = {
   engramOutside(id: string): string;
   /** Called when the cluster is up, with its final record. `note` writes to the supervisor's log. */
   onReady(record: ClusterRecord, note: (text: string) => void): void;
-  /** Ends every host and waits until it is gone. */
-  remove(): Promise<void>;
   /** Absent if hosts cannot be switched off and on. */
   readonly machineOf?: (id: string) => Machine | undefined;
   /** For the audit. Absent if the hosts have no disks of their own. */

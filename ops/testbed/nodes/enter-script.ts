@@ -37,22 +37,3 @@ function assignments(values: Readonly<Record<string, string | undefined>>): read
 export function writeScript(path: string, prefix: readonly string[]): void {
   writeFileSync(path, `#!/bin/sh\nexec ${prefix.join(' ')} "$@"\n`, { mode: 0o755 });
 }
-
-/** Command prefix for the network, mounts and pids of a process, and for `more` of its namespaces. */
-export function nsenter(pid: number | undefined, more: readonly string[]): readonly string[] {
-  return ['nsenter', '--target', String(pid), ...more, '--net', '--mount', '--pid', '--'];
-}
-
-/**
- * Options of nsenter for these namespaces of a process. Beside `--user=FILE` they replace `--target`, with which
- * util-linux 2.41 enters them before it has the rights of the user namespace.
- */
-export function namespaceFiles(
-  pid: number | undefined,
-  kinds: readonly ('user' | 'net' | 'uts' | 'mount' | 'pid')[],
-): readonly string[] {
-  return kinds.map((kind) => `--${kind}=/proc/${pid}/ns/${kind === 'mount' ? 'mnt' : kind}`);
-}
-
-/** Options of unshare for a sandbox that ends with its first process. */
-export const sandboxFlags = ['--net', '--mount', '--pid', '--fork', '--kill-child'] as const;

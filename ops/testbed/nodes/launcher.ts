@@ -8,8 +8,6 @@ export interface Launcher {
   start(): void;
   /** `pid`: the node's pid as its host sees it. */
   signal(name: string, pid: number): void;
-  /** Ends the host and everything that runs on it. */
-  end(): void;
   /**
    * Reports events as lines: `@listening`, `@started PID`, `@exited CODE`, and the node's own output. `onGone` is
    * called once, with the reason, when the host has ended.
@@ -30,21 +28,12 @@ export class PipeLauncher implements Launcher {
     return this.#child.pid;
   }
 
-  /** Notifies a starting host that its network interface exists. */
-  attach(): void {
-    this.#send('attached');
-  }
-
   start(): void {
     this.#send('start');
   }
 
   signal(name: string, pid: number): void {
     this.#send(`signal ${name} ${pid}`);
-  }
-
-  end(): void {
-    this.#child.stdin?.end();
   }
 
   listen(onLine: (line: string) => void, onGone: (reason: string) => void): void {

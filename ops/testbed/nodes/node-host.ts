@@ -62,16 +62,6 @@ export class NodeHost {
     return this.#launcher.pid;
   }
 
-  /** The reason why the host has ended; undefined while it exists. */
-  get gone(): string | undefined {
-    return this.#gone;
-  }
-
-  /** Called with every line from the launcher that is not about the node's process state. */
-  onLine(listener: (line: string) => void): void {
-    this.#changes.on('line', listener);
-  }
-
   /** Called whenever the node's process starts or ends. */
   onChange(listener: () => void): void {
     this.#changes.on('change', listener);
@@ -180,18 +170,9 @@ export class NodeHost {
     return { changed: true, message: `sent SIG${name} to ${this.id}` };
   }
 
-  /** Ends the host with everything that runs on it. */
-  remove(): void {
-    this.#launcher.end();
-  }
-
   /** True once the node's process has exited for any reason. */
   async ended(timeoutMs: number): Promise<boolean> {
     return this.#wait(() => this.#pid === undefined, timeoutMs);
-  }
-
-  async removed(timeoutMs: number): Promise<boolean> {
-    return this.#wait(() => this.#gone !== undefined, timeoutMs);
   }
 
   #setPaused(paused: boolean, pid: number): void {
@@ -206,7 +187,6 @@ export class NodeHost {
     else if (word === '@started') this.#meet(Number(value));
     else if (word === '@exited') this.#forget(Number(value));
     else if (this.#phase === 'starting' && isReadyLine(line)) this.#phase = 'serving';
-    else this.#changes.emit('line', line);
     this.#changes.emit('change');
   }
 

@@ -1,9 +1,8 @@
-// Steps of creating and removing hosts that several kinds share.
+// Steps of creating hosts that several kinds share.
 import { chmodSync, chownSync, mkdirSync, writeFileSync } from 'node:fs';
-import { namespaceOf } from '../../cli/process-identity.ts';
 import { ports } from '../../client/ports.ts';
 import { clusterFiles, nodeFiles } from '../state/layout.ts';
-import { type ClusterRecord, type SandboxRecord, writeRecord } from '../state/record.ts';
+import { type ClusterRecord, clusters } from '../state/record.ts';
 import { installReleases } from '../state/releases.ts';
 import type { ClusterSpec } from '../state/spec.ts';
 import { makeCertificates } from './certificates.ts';
@@ -16,23 +15,16 @@ import { secretFiles } from './secrets.ts';
 /** The documented network: nodes from .10 on, the operator at .1. */
 const documentedNetwork = '10.0.1';
 export const gateway = `${documentedNetwork}.1`;
-/** Their namespaces end with the supervisor in any case. */
-const removeTimeoutMs = 5_000;
 
 export function documentedAddress(index: number): string {
   return `${documentedNetwork}.${10 + index}`;
-}
-
-/** The sandbox that this supervisor runs in. */
-export function ownSandbox(): SandboxRecord {
-  return { pid: Number(process.env['SANDBOX_PID']), network: namespaceOf('net') };
 }
 
 /** Gives the hosts their addresses, and writes the files of the whole cluster. */
 export async function prepareCluster(
   { record: draft, tls }: ClusterSpec,
   folder: string,
-  sandbox: SandboxRecord,
+  sandbox: ClusterRecord['sandbox'],
   addressOf: (index: number) => string,
 ): Promise<ClusterRecord> {
   const hosts = draft.hosts.map(({ id }, index) => {
@@ -40,7 +32,7 @@ export async function prepareCluster(
     return { id, address, url: `${tls ? 'https' : 'http'}://${address}:${ports.http}` };
   });
   const record = { ...draft, sandbox, hosts };
-  writeRecord(folder, record);
+  clusters.write(folder, record);
   const files = clusterFiles(folder);
   const names = hosts.map(({ id, address }) => `${address} ${id}\n`);
   writeFileSync(files.hosts, `127.0.0.1 localhost\n::1 localhost ip6-localhost\n${names.join('')}`);
@@ -83,13 +75,7 @@ export function clusterInFolders(
         hosts.map(({ id }) => nodeFiles(folder, id).log),
         note,
       ),
-    remove: () => removeHosts(hosts),
   };
-}
-
-export async function removeHosts(hosts: readonly NodeHost[]): Promise<void> {
-  for (const host of hosts) host.remove();
-  await Promise.all(hosts.map((host) => host.removed(removeTimeoutMs)));
 }
 
 /** Spare hosts get the files too, as if an operator had copied them during the installation. */

@@ -1,7 +1,7 @@
 // The command prefix for an operator who knows the cluster as one knows a real one, and cannot reach its supervisor.
 import { basename, join } from 'node:path';
+import { kindOf } from '../../../lab/index.ts';
 import { ports } from '../../client/ports.ts';
-import { kindOf } from '../hosts/kinds.ts';
 import { asOperator } from '../hosts/machine/operator.ts';
 import { clusterFiles, controlMountPath } from '../state/layout.ts';
 import { type ClusterRecord, usesTls } from '../state/record.ts';

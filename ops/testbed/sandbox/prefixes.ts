@@ -1,9 +1,8 @@
 // Command prefixes that run something in a cluster's sandbox, as its operator, or on a node's host.
 
-import { noGreeting } from '../../../lab/index.ts';
-import { kindOf } from '../hosts/kinds.ts';
+import { kindOf, noGreeting, nsenter } from '../../../lab/index.ts';
+import { installationOf } from '../hosts/installations.ts';
 import { asOperator } from '../hosts/machine/operator.ts';
-import { nsenter } from '../nodes/enter-script.ts';
 import { controlMountPath, nodeFiles } from '../state/layout.ts';
 import type { ClusterRecord } from '../state/record.ts';
 
@@ -13,10 +12,11 @@ export function sandboxPrefix(
   folder: string,
   directory: string,
 ): readonly string[] {
-  const kind = kindOf(record);
-  const variables = Object.entries(kind.environment(record, folder));
+  const { environment, onEntering = [] } = installationOf(record);
+  const variables = Object.entries(environment(record, folder));
   return [
-    ...kind.enter(record, directory),
+    ...kindOf(record).enter(record.sandbox, directory),
+    ...onEntering,
     ...variables.map(([name, value]) => `${name}=${value}`),
   ];
 }

@@ -5,7 +5,7 @@ import { constants } from 'node:os';
 import { isatty } from 'node:tty';
 import { childrenOf } from '../../../lab/index.ts';
 import { mainProgram } from '../../location.ts';
-import { kindOf } from '../hosts/kinds.ts';
+import { installationOf } from '../hosts/installations.ts';
 import { isInside, type SelectedCluster } from '../state/record.ts';
 import { operatorPrefix, sandboxPrefix } from './prefixes.ts';
 
@@ -36,7 +36,7 @@ export async function runInSandbox(
   const child = spawn(program, rest, {
     stdio: 'inherit',
     detached: options.apart ?? false,
-    env: { ...process.env, ...kindOf(record).environment(record, folder) },
+    env: { ...process.env, ...installationOf(record).environment(record, folder) },
   });
   // `process.stdin` would make a pipe non-blocking for the command too, whose reads would then fail.
   const byTerminal = isatty(0) && !options.apart;

@@ -1,11 +1,13 @@
 // The folder with the state of all clusters, one subfolder each (ENGRAM_OPS_HOME).
-import { mkdirSync, readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { longestSocketPath } from '../../../lab/index.ts';
 import { Failure } from '../../cli/failure.ts';
+import { asFailure } from './lab-failure.ts';
+import { clusters } from './record.ts';
 
-/** The path of a unix socket is limited to 107 bytes; this leaves room for the part below the home folder. */
-const longestHome = 107 - '/'.length - 30 - '/control.sock'.length;
+/** Leaves room for a cluster's name and its socket, which curl reaches by its whole path. */
+const longestHome = longestSocketPath - '/'.length - 30 - '/control.sock'.length;
 
 /** ENGRAM_OPS_HOME, or by default `engram-ops-UID` in the folder for temporary files. */
 export function homeFolder(environment: NodeJS.ProcessEnv = process.env): string {
@@ -21,28 +23,11 @@ export function homeFolder(environment: NodeJS.ProcessEnv = process.env): string
   );
 }
 
-/** Creates the folder if necessary. Only its owner may access it, because the sockets in it control the nodes. */
+/** Creates the folder if necessary. */
 export function createHome(): string {
-  const home = homeFolder();
   try {
-    mkdirSync(home, { recursive: true, mode: 0o700 });
+    return clusters.createHome(homeFolder());
   } catch (error) {
-    throw new Failure(
-      'could-not',
-      `Could not create the state folder \`${home}\`: ${String(error)}`,
-      {
-        hint: 'set ENGRAM_OPS_HOME to a folder that you can write to',
-      },
-    );
-  }
-  return home;
-}
-
-/** Names of all entries. Those with a leading dot are temporary folders of other commands. */
-export function listHome(home: string): readonly string[] {
-  try {
-    return readdirSync(home).sort();
-  } catch {
-    return [];
+    throw asFailure(error);
   }
 }

@@ -1,5 +1,6 @@
 // Paths of this checkout's programs and of the files in a cluster's state folder.
 import { join } from 'node:path';
+import { supervisorFiles } from '../../../lab/index.ts';
 import { opsFolder } from '../../location.ts';
 
 export const programs = {
@@ -7,10 +8,6 @@ export const programs = {
   shims: join(opsFolder, 'shims'),
   loopbackShims: join(opsFolder, 'shims', 'loopback'),
   releases: join(opsFolder, 'releases'),
-  users: join(opsFolder, 'testbed/hosts/namespace/users.sh'),
-  openFolders: join(opsFolder, 'testbed/hosts/namespace/open-folders.sh'),
-  sandbox: join(opsFolder, 'testbed/hosts/namespace/sandbox.sh'),
-  host: join(opsFolder, 'testbed/hosts/namespace/host.sh'),
   launch: join(opsFolder, 'testbed/nodes/launch.sh'),
   installEngram: join(opsFolder, 'testbed/hosts/machine/install.sh'),
   accounts: join(opsFolder, 'testbed/hosts/machine/accounts.sh'),
@@ -23,14 +20,8 @@ export const programs = {
 /** Files that belong to the whole cluster. */
 export function clusterFiles(folder: string) {
   return {
-    control: join(folder, 'control.sock'),
-    supervisorLog: join(folder, 'supervisor.log'),
-    hosts: join(folder, 'hosts'),
+    ...supervisorFiles(folder),
     curl: join(folder, 'curl'),
-    /** The users, as processes in namespaces see them. */
-    passwd: join(folder, 'passwd'),
-    /** Mounted over the files that a login must not read. */
-    unreadable: join(folder, 'unreadable'),
     /** The part of this folder that the operator's machine sees. */
     controlMount: join(folder, '_control'),
     /** Generated script that runs its arguments on the operator's machine, without sight of that part. */
@@ -61,7 +52,6 @@ export function nodeFiles(folder: string, id: string) {
     /** Exists while the unit is enabled in the stand-in for systemctl. */
     enabled: join(root, 'engram.service.enabled'),
     engram: join(root, 'opt', 'current', 'engram'),
-    process: join(root, 'process.json'),
     keys: join(root, 'api_keys.json'),
     /** The secret that all nodes share. */
     secret: join(root, 'cluster-secret'),

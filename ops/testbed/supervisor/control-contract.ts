@@ -1,4 +1,3 @@
-import type { FailureKind } from '../../cli/failure.ts';
 import type { Member } from '../../client/targets.ts';
 import type { NodeState } from '../nodes/node-host.ts';
 import type { ClusterRecord } from '../state/record.ts';
@@ -16,18 +15,5 @@ export type ClusterStatus = {
   readonly nodes: readonly NodeStatus[];
 };
 
-export type Ready = {
-  readonly event: 'ready';
-  readonly record: ClusterRecord;
-  readonly nodes: readonly NodeStatus[];
-};
-
-export type SupervisorEvent =
-  | Ready
-  | {
-      readonly event: 'failed';
-      readonly kind: FailureKind;
-      readonly message: string;
-      readonly details: readonly string[];
-      readonly hint?: string;
-    };
+/** The status right after the start. */
+export type Ready = ClusterStatus;

@@ -1,9 +1,8 @@
 // The state of every node, as the supervisor knows it.
 
-import { visiblePid } from '../../../lab/index.ts';
+import { kindOf, visiblePid } from '../../../lab/index.ts';
 import { get } from '../../client/node-api.ts';
 import type { Member } from '../../client/targets.ts';
-import { kindOf } from '../hosts/kinds.ts';
 import type { Cluster } from '../nodes/cluster.ts';
 import type { NodeHost } from '../nodes/node-host.ts';
 import type { ClusterStatus, NodeStatus } from './control-contract.ts';

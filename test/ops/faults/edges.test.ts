@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { linkEffects } from '../../../lab/faults/fault.ts';
 import { bridgeRules } from '../../../lab/faults/packet-filter.ts';
 import { relayPlan, relayRules } from '../../../lab/faults/relay-plan.ts';
+import type { Isolation } from '../../../lab/index.ts';
 import type { ClusterFault } from '../../../ops/testbed/faults/fault.ts';
 import { nodeFaults } from '../../../ops/testbed/faults/node-faults.ts';
-import type { Isolation } from '../../../ops/testbed/state/record.ts';
 import { recordOf } from './record.ts';
 
 const ports = { udp: 7946, tcp: [7432] };

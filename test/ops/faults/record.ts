@@ -1,5 +1,6 @@
 /** The record of a cluster that does not run. */
-import type { ClusterRecord, Isolation } from '../../../ops/testbed/state/record.ts';
+import type { Isolation } from '../../../lab/index.ts';
+import type { ClusterRecord } from '../../../ops/testbed/state/record.ts';
 
 export function recordOf(nodes: number, isolation: Isolation): ClusterRecord {
   const hosts = Array.from({ length: nodes }, (_, index) => {

@@ -75,7 +75,7 @@
   where: ops/load/summary.ts
   how: The verdict names its reason, 99 % of the rate is needed and said so, and a run without any acknowledged operation is a failure.
 - id: 9i
-  where: ops/testbed/control/sweep.ts
+  where: lab/state/store.ts
   how: A cluster ends with its supervisor, by itself after its time, and leftovers are swept by the next command; folders have names of their own.
 - id: 9j
   where: test/ops/health/checks.test.ts

@@ -29,7 +29,7 @@ import { asFailure } from '../../state/lab-failure.ts';
 import { programs } from '../../state/layout.ts';
 import { knownReleases } from '../../state/releases.ts';
 import type { Base } from '../../state/spec.ts';
-import { deskSources } from './desk.ts';
+import { listOperatorSources } from './operator-files.ts';
 import { bundleFiles, bundleFolder, writeRelease } from './release.ts';
 
 /** Layers with programs that were not used for this long are removed. No cluster lives longer than a week. */
@@ -66,7 +66,7 @@ export async function provideBase(): Promise<Base> {
 
 /** The layer with the Engram installation. Every build of Engram has its own. */
 async function installPrograms(folder: string, debian: string): Promise<string> {
-  const desk = deskSources(bundleFolder());
+  const operator = listOperatorSources(bundleFolder());
   const source = [
     ...[process.version, basename(debian), ...knownReleases()],
     ...[programs.unit, programs.installEngram, programs.accounts].map((path) =>
@@ -74,8 +74,8 @@ async function installPrograms(folder: string, debian: string): Promise<string> 
     ),
     ...bundleFiles().map((name) => hashOf(readFileSync(join(bundleFolder(), name), 'latin1'))),
     writeRelease.toString(),
-    ...desk.texts,
-    ...desk.files.map((path) => `${basename(path)} ${readFileSync(path, 'latin1')}`),
+    ...operator.texts,
+    ...operator.files.map((path) => `${basename(path)} ${readFileSync(path, 'latin1')}`),
   ];
   const target = join(folder, `engram-${hashOf(source.join('\n'))}`);
   if (existsSync(target)) {

@@ -1,9 +1,9 @@
 // The folder through which commands on the operator's machine reach the supervisor.
-import { chmodSync, copyFileSync, existsSync, linkSync, mkdirSync, writeFileSync } from 'node:fs';
+import { chmodSync, copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { Machine } from '../../../../lab/index.ts';
+import { type Machine, shareControl } from '../../../../lab/index.ts';
 import { clusterFiles, controlMountPath } from '../../state/layout.ts';
-import { type ClusterRecord, usesTls, writeRecord } from '../../state/record.ts';
+import { type ClusterRecord, clusters, usesTls } from '../../state/record.ts';
 import { addClusterId, addMonitoring } from './operator.ts';
 
 /** Where a test keeps files on the operator's machine that the operator is not to see. */
@@ -20,10 +20,8 @@ export function publishControlMount(
   record: ClusterRecord,
   folder: string,
 ): void {
-  const { control, ca, controlMount, hide } = clusterFiles(folder);
-  const socket = join(controlMount, basename(control));
-  chmodSync(control, 0o666);
-  if (!existsSync(socket)) linkSync(control, socket);
+  const { ca, controlMount, hide } = clusterFiles(folder);
+  shareControl(folder, controlMount);
   if (usesTls(record)) copyFileSync(ca, join(controlMount, basename(ca)));
   const notes = `/proc/${operator.leader}/root${scenarioFolder}`;
   mkdirSync(notes);
@@ -31,5 +29,5 @@ export function publishControlMount(
   writeFileSync(hide, hideScript);
   if (record.clusterId !== undefined) addClusterId(operator, record.clusterId);
   if (record.monitoring !== undefined) addMonitoring(operator, record.monitoring);
-  writeRecord(controlMount, { ...record, phase: 'running' });
+  clusters.write(controlMount, { ...record, phase: 'running' });
 }

@@ -11,21 +11,18 @@ import {
   detachVolume,
   finishFurnishing,
   furnishDisk,
-  type GroupOwner,
   groupOf,
   Machine,
+  namespaceOf,
   prepareReset,
-  removeGroups,
-  run,
   type SshKey,
   writeHostNames,
 } from '../../../../lab/index.ts';
-import { namespaceOf } from '../../../cli/process-identity.ts';
 import { writeScript } from '../../nodes/enter-script.ts';
 import { NodeHost } from '../../nodes/node-host.ts';
 import { gateway } from '../../nodes/prepare.ts';
 import { clusterFiles, controlMountPath, nodeFiles, programs } from '../../state/layout.ts';
-import type { ClusterRecord } from '../../state/record.ts';
+import { type ClusterRecord, clusters } from '../../state/record.ts';
 import type { Base, ClusterSpec, Installed, LivedIn } from '../../state/spec.ts';
 import { provideArchive } from './base.ts';
 import { filesWithNames, linkMachine, writeKnownHosts } from './identity.ts';
@@ -85,7 +82,7 @@ export async function createMachines(options: MachineSetOptions): Promise<{
   const slotOf = (slot: string) => ({
     slot,
     folder: join(folder, `_${slot}`),
-    group: groupOf(groupOwnerOf(record), slot),
+    group: groupOf(clusters.groupOwnerOf(record), slot),
   });
   const nodes = record.hosts.map(
     ({ id, address }, index) =>
@@ -210,16 +207,6 @@ async function resetOf(
   };
 }
 
-/** Unmounts the disks of stopped machines, so that their folders can be removed, and removes their control groups. */
-export async function removeMachines(
-  { nodes, operator }: MachineSet,
-  record: ClusterRecord,
-): Promise<void> {
-  for (const { root } of [...nodes, operator])
-    await run(['umount', '--lazy', root]).catch(() => undefined);
-  removeGroups(groupOwnerOf(record));
-}
-
 /** Command prefix for root on the machine. */
 function asRoot(machine: Machine): readonly string[] {
   const environment = [
@@ -228,8 +215,4 @@ function asRoot(machine: Machine): readonly string[] {
     `ENGRAM_DATA_DIR=${dataOnMachine}`,
   ];
   return machine.enter(['env', '--ignore-environment', '--chdir=/root', ...environment]);
-}
-
-export function groupOwnerOf({ supervisor }: ClusterRecord): GroupOwner {
-  return { prefix: 'engram', pid: supervisor.pid };
 }

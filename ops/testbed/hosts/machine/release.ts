@@ -13,7 +13,7 @@ import { basename, dirname, join } from 'node:path';
 import { Failure } from '../../../cli/failure.ts';
 import { mainProgram } from '../../../location.ts';
 import { programs } from '../../state/layout.ts';
-import { writeDesk } from './desk.ts';
+import { writeOperatorFiles } from './operator-files.ts';
 
 export type ReleaseOptions = {
   readonly version: string;
@@ -39,7 +39,7 @@ exec "$here/node" "$here/build/${name}.cjs" "$@"
 `;
     writeFileSync(join(root, name), text, { mode: 0o755 });
   }
-  writeDesk(root, bundles);
+  writeOperatorFiles(root, bundles);
   copyFileSync(`${node}.LICENSE`, join(root, 'licenses/NODE-LICENSE'));
   copyFileSync(programs.unit, join(root, 'engram.service'));
   writeFileSync(join(root, 'SHA256SUMS'), sumsOf(root, version));

@@ -30,11 +30,7 @@ export class UnitLauncher implements Launcher {
     void startScript(this.#machine, name === 'KILL' ? `${kill}; systemctl stop engram` : kill);
   }
 
-  end(): void {
-    this.#machine.end();
-  }
-
-  listen(onLine: (line: string) => void, onGone: (reason: string) => void): void {
+  listen(onLine: (line: string) => void): void {
     this.#onLine = onLine;
     let pid: string | undefined;
     const exited = (code: number): void => {
@@ -53,7 +49,7 @@ export class UnitLauncher implements Launcher {
     };
     const follow = (): void => void followUnit(this.#machine, 'engram', { onLog, onExit: exited });
     follow();
-    this.#machine.listen({ onOff: () => exited(0), onUp: follow, onGone });
+    this.#machine.listen({ onOff: () => exited(0), onUp: follow });
     onLine('@listening');
   }
 }
