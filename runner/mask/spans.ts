@@ -24,6 +24,8 @@ export function hasMask(text: string): boolean {
 
 /** Returns the place of the first group of each match. The pattern needs the flags `d` and `g`. */
 export function locateGroups(pattern: RegExp, text: string): readonly Span[] {
+  // Most texts have no match, and `matchAll` would copy the pattern for each of them.
+  if (text.search(pattern) < 0) return [];
   return Array.from(text.matchAll(pattern), ({ indices }) => {
     const [from, to] = indices?.slice(1).find(Boolean) ?? [0, 0];
     return { from, to };

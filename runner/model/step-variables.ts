@@ -67,8 +67,17 @@ export function variablesUsedBy(step: Step): readonly VariableUse[] {
   ];
 }
 
+/** Every scenario of a page asks about the same steps. */
+const neededNames = new WeakMap<Step, readonly string[]>();
+
 /** Also the variables that its expectations and its decision compare with. */
 export function namesNeededBy(step: Step): readonly string[] {
+  const names = neededNames.get(step) ?? findNeededNames(step);
+  neededNames.set(step, names);
+  return names;
+}
+
+function findNeededNames(step: Step): readonly string[] {
   const texts = [
     ...step.expectations.map((each) => ('source' in each ? each.source : '')),
     ...(step.decision?.rows ?? []).map(({ cells }) => cells[0] ?? ''),

@@ -1,18 +1,18 @@
 // Reads the parts of a page that no run executes: its plain code blocks, its SQL that is no step, and its paragraphs with links to other pages.
 
-import type { Code, PhrasingContent } from 'mdast';
+import type { Code, PhrasingContent, Root } from 'mdast';
 import { visit } from 'unist-util-visit';
 import type { Snippet, SourceSpan } from '../../model/source.ts';
-import { parseMarkdown, textOf } from './markdown.ts';
+import { textOf } from './markdown.ts';
 import { spanOf } from './references.ts';
 import { builtInLanguages } from './step-block.ts';
 
 /** In a paragraph, `§` stands for each link to another page. */
-export function readPlainText(text: string) {
+export function readPlainText(root: Root) {
   const blocks: Snippet[] = [];
   const queries: SourceSpan[] = [];
   const paragraphs: Snippet[] = [];
-  visit(parseMarkdown(text), (node) => {
+  visit(root, (node) => {
     const span = spanOf(node);
     if (node.type === 'code' && isPlain(node))
       blocks.push({ code: node.value, span, isWhole: true });

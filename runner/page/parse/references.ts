@@ -1,8 +1,7 @@
 // What a page refers to outside its steps, and what others can refer to: links, anchors and shared sections.
-import type { Node } from 'mdast';
+import type { Node, Root } from 'mdast';
 import { visit } from 'unist-util-visit';
 import type { SourceSpan } from '../../model/source.ts';
-import { parseMarkdown } from './markdown.ts';
 
 export interface Reference {
   readonly target: string;
@@ -15,11 +14,11 @@ export interface SharedCopy extends Reference {
   endLine?: number;
 }
 
-export function readReferences(text: string) {
+export function readReferences(root: Root) {
   const links: Reference[] = [];
   const copies: SharedCopy[] = [];
   const htmlAnchors: string[] = [];
-  visit(parseMarkdown(text), (node) => {
+  visit(root, (node) => {
     const isFootnote = node.type === 'definition' && node.identifier.startsWith('^');
     if ('url' in node && !isFootnote) links.push({ target: node.url, span: spanOf(node) });
     if (node.type !== 'html') return;

@@ -1,13 +1,12 @@
 // Finds what looks like commands on a page: its shell blocks, and the code in its sentences, tables and front matter.
-import type { Code } from 'mdast';
+import type { Code, Root } from 'mdast';
 import { visit } from 'unist-util-visit';
 import type { Snippet, SourceSpan } from '../../model/source.ts';
-import { parseMarkdown } from './markdown.ts';
 import { spanOf } from './references.ts';
 
-export function readSnippets(text: string): readonly Snippet[] {
+export function readSnippets(root: Root): readonly Snippet[] {
   const snippets: Snippet[] = [];
-  visit(parseMarkdown(text), (node) => {
+  visit(root, (node) => {
     const span = spanOf(node);
     if (node.type === 'inlineCode') snippets.push({ code: node.value, span, isWhole: false });
     if (node.type === 'yaml') snippets.push(...readQuoted(node.value, span));

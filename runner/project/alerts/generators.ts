@@ -6,10 +6,9 @@ import type { Heading, Runbook } from '../../model/runbook.ts';
 import { addLocale, type SiteLayout, splitLocale } from '../../model/site.ts';
 import { listAlertRoutes, runbookUrlPath } from '../../page/parse/alert-slug.ts';
 import { foreignFrontMatter } from '../../page/parse/foreign-front-matter.ts';
-import { parseRunbook } from '../../page/parse/parse-runbook.ts';
-import { readReferences } from '../../page/parse/references.ts';
 import { pagePath } from '../../plan/site-paths.ts';
 import type { AlertsConfig } from '../config/runbook-config.ts';
+import { readProse, readUnchecked } from '../pages/cached-readers.ts';
 
 type Generator = AlertsConfig['generator'];
 
@@ -28,13 +27,16 @@ export function isHidden(file: string, generator: Generator): boolean {
   return (generator === 'starlight' || generator === 'docusaurus') && `/${file}`.includes('/_');
 }
 
+/** `folder` is the site's, and `file` is relative to it. */
 export function readSitePage(
+  folder: string,
   file: string,
   text: string,
   generator: Generator,
   site?: SiteLayout,
 ): SitePage {
-  const { runbook } = parseRunbook({ path: file, text });
+  const absolute = join(folder, file);
+  const runbook = { ...readUnchecked(absolute, text), file };
   const taken = new Set<string>();
   const headings = (runbook.headings ?? []).map((heading) => {
     const [, title = heading.title, own] =
@@ -48,12 +50,8 @@ export function readSitePage(
   const steps = allSteps(runbook).map(({ id }) => `step-${id}`);
   const ofPlugin = generator === 'starlight' ? ['_top', ...steps] : [];
   const anchors = new Set([...headings.map(({ anchor }) => anchor), ...ofPlugin]);
-  let htmlAnchors: ReadonlySet<string> | undefined;
-  const hasAnchor = (anchor: string): boolean => {
-    if (anchors.has(anchor)) return true;
-    htmlAnchors ??= new Set(readReferences(text).htmlAnchors);
-    return htmlAnchors.has(anchor);
-  };
+  const hasAnchor = (anchor: string): boolean =>
+    anchors.has(anchor) || readProse(absolute, text).htmlAnchors.includes(anchor);
   const data = foreignFrontMatter(text) ?? {};
   const values = (key: string): readonly string[] => [data[key] ?? []].flat().map(String);
   const stem = `/${file.replace(/\.\w+$/, '')}`;

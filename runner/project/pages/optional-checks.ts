@@ -9,7 +9,6 @@ import {
   isTurnedOn,
   type OptionalSettings,
 } from '../../page/check/check-optional.ts';
-import { listShellSteps } from '../../page/check/rules/shellcheck.ts';
 import { outgoingLinks } from '../../plan/library.ts';
 import { wallClockMs } from '../../run/timestamp.ts';
 import type { Io } from '../../system/io.ts';
@@ -33,7 +32,7 @@ export async function runOptionalChecks(
   ];
   const isWanted = isTurnedOn('check/shellcheck', settings);
   const comments = isWanted
-    ? await (await import('./run-shellcheck.ts')).runShellCheck(files.flatMap(listShellSteps), env)
+    ? await (await import('./run-shellcheck.ts')).runShellCheck(files, env)
     : undefined;
   if (isWanted && comments === undefined)
     await notify('ShellCheck is not installed, so `check/shellcheck` was skipped');

@@ -1,4 +1,4 @@
-// Caches the result of reading and checking a page. Most pages do not change between runs, and loading the Markdown
+// Caches what has been computed from the text of a page. Most pages do not change between runs, and loading the Markdown
 // parser costs more than everything else before the first step.
 import {
   mkdirSync,
@@ -11,19 +11,13 @@ import {
 } from 'node:fs';
 import { homedir } from 'node:os';
 import { isAbsolute, join } from 'node:path';
-import type { Diagnostic } from '../../model/diagnostic.ts';
-import type { Runbook } from '../../model/runbook.ts';
 
-export interface CheckedPage {
-  readonly runbook: Runbook;
-  readonly diagnostics: readonly Diagnostic[];
-}
-
-export interface PageCache {
+/** A value must survive being written as JSON. */
+export interface PageCache<Value> {
   /** Undefined if the page is not cached or its text has changed. */
-  find(page: PageKey, text: string): CheckedPage | undefined;
+  find(page: PageKey, text: string): Value | undefined;
   /** Never throws: an unwritable cache only costs time. */
-  keep(page: PageKey, text: string, checked: CheckedPage): void;
+  keep(page: PageKey, text: string, value: Value): void;
 }
 
 /** Everything besides the text that affects the result. */
@@ -42,7 +36,7 @@ export interface CachePlace {
 }
 
 /** Undefined if caching is disabled: `RUNBOOK_CACHE=off`, no home folder, or running from the sources. */
-export function openPageCache({ env, buildId }: CachePlace): PageCache | undefined {
+export function openPageCache<Value>({ env, buildId }: CachePlace): PageCache<Value> | undefined {
   if (buildId === undefined || env['RUNBOOK_CACHE'] === 'off') return undefined;
   const parent = cacheFolder(env);
   return parent === undefined ? undefined : new FolderCache(parent, buildId);
@@ -56,8 +50,8 @@ function cacheFolder(env: CachePlace['env']): string | undefined {
   return isAbsolute(home) ? join(home, '.cache', 'runbook') : undefined;
 }
 
-/** One file per page, overwritten when the page changes, so the folder does not keep growing. */
-class FolderCache implements PageCache {
+/** One file per key, overwritten when the page changes, so the folder does not keep growing. */
+class FolderCache<Value> implements PageCache<Value> {
   readonly #parent: string;
   readonly #folder: string;
 
@@ -66,22 +60,22 @@ class FolderCache implements PageCache {
     this.#folder = join(parent, buildId);
   }
 
-  find(page: PageKey, text: string): CheckedPage | undefined {
+  find(page: PageKey, text: string): Value | undefined {
     try {
-      const kept = JSON.parse(readFileSync(this.#file(page), 'utf8')) as Kept;
-      return kept.key === keyText(page) && kept.text === text ? kept.checked : undefined;
+      const kept = JSON.parse(readFileSync(this.#file(page), 'utf8')) as Kept<Value>;
+      return kept.key === keyText(page) && kept.text === text ? kept.value : undefined;
     } catch {
       // Missing or damaged: it will be written again.
       return undefined;
     }
   }
 
-  keep(page: PageKey, text: string, checked: CheckedPage): void {
+  keep(page: PageKey, text: string, value: Value): void {
     const file = this.#file(page);
     const draft = `${file}.${process.pid}`;
     try {
       if (mkdirSync(this.#folder, { recursive: true, mode: 0o700 }) !== undefined) this.#prune();
-      const kept: Kept = { key: keyText(page), text, checked };
+      const kept: Kept<Value> = { key: keyText(page), text, value };
       writeFileSync(draft, JSON.stringify(kept), { mode: 0o600 });
       renameSync(draft, file);
     } catch {
@@ -106,10 +100,10 @@ class FolderCache implements PageCache {
 const monthMs = 30 * 24 * 60 * 60 * 1000;
 
 /** Keeps the whole text: comparing it is faster than hashing, because loading `node:crypto` takes milliseconds. */
-interface Kept {
+interface Kept<Value> {
   readonly key: string;
   readonly text: string;
-  readonly checked: CheckedPage;
+  readonly value: Value;
 }
 
 function keyText({ path, absolute, options }: PageKey): string {

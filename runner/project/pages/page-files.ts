@@ -11,10 +11,11 @@ import type { SourceSpan } from '../../model/source.ts';
 import type { CheckOptions } from '../../page/check/check-runbook.ts';
 import type { Template } from '../../page/check/template.ts';
 import { readPageBytes } from '../../page/page-bytes.ts';
+import type { ParsedRunbook } from '../../page/parse/parse-runbook.ts';
 import { buildId } from '../../system/build-id.ts';
 import { findOriginal } from '../site/layout.ts';
 import type { PageFile } from './collect-files.ts';
-import { type CheckedPage, fnv1a, openPageCache, type PageCache } from './page-cache.ts';
+import { fnv1a, openPageCache, type PageCache } from './page-cache.ts';
 
 export interface LoadOptions {
   readonly cwd: string;
@@ -42,7 +43,7 @@ export interface ReadFile {
 
 export class PageFiles {
   readonly #options: LoadOptions;
-  readonly #cache: PageCache | undefined;
+  readonly #cache: PageCache<ParsedRunbook> | undefined;
   readonly #alertsHash: string | undefined;
   /** By absolute path, in the order of reading. */
   readonly #read = new Map<string, ReadFile>();
@@ -120,7 +121,7 @@ async function readAndCheck(
   bytes: Uint8Array,
   source: string,
   rules: CheckOptions,
-): Promise<CheckedPage> {
+): Promise<ParsedRunbook> {
   const [{ parseRunbook }, { checkRunbook }, { withRecognisedChanges }, { digestSteps }] =
     await Promise.all([
       import('../../page/parse/parse-runbook.ts'),

@@ -20,13 +20,12 @@ export function findPageUrl(
   const { generator = 'starlight' } = published ?? {};
   const text = sources.get(page.file) ?? '';
   // `readSitePage` parses the page again, which a diagnosis has no time for on a busy host.
-  const findPath = (file: string) =>
-    generator === 'starlight'
+  const findPath = (root: string) => {
+    const file = relative(root, resolve(cwd, page.file));
+    return generator === 'starlight'
       ? pagePath('/', `/${file}`, text)
-      : readSitePage(file, text, generator).paths[0];
-  const path =
-    top === undefined
-      ? slug && runbookUrlPath(slug)
-      : findPath(relative(resolve(folder, top), resolve(cwd, page.file)));
+      : readSitePage(root, file, text, generator).paths[0];
+  };
+  const path = top === undefined ? slug && runbookUrlPath(slug) : findPath(resolve(folder, top));
   return base && path ? new URL(`${base.replace(/\/$/, '')}${path}`) : undefined;
 }

@@ -24,9 +24,8 @@ export function publishedPages(
     .filter((file) => !isHidden(file, generator) && !findOriginal(site, join(cwd, file)))
     .sort()
     .map((file) => {
-      const path = join(cwd, file);
-      const text = readPageBytes(path).toString();
-      return readSitePage(file, text, generator, site);
+      const text = readPageBytes(join(cwd, file)).toString();
+      return readSitePage(cwd, file, text, generator, site);
     })
     .filter(({ paths }) => paths.length > 0);
 }

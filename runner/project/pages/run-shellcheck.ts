@@ -1,17 +1,20 @@
 // Runs ShellCheck on many steps at once.
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import * as z from 'zod';
 import { UserError } from '../../errors.ts';
-import type { Step } from '../../model/runbook.ts';
+import type { Runbook, Step } from '../../model/runbook.ts';
 import {
   excludedCodes,
+  listShellSteps,
   type ShellCheckComment,
   type ShellCheckComments,
 } from '../../page/check/rules/shellcheck.ts';
+import { buildId } from '../../system/build-id.ts';
 import type { Io } from '../../system/io.ts';
+import { openPageCache } from './page-cache.ts';
 
 const answer = z.object({
   comments: z.array(
@@ -31,26 +34,49 @@ const answer = z.object({
 const stepsPerProcess = 2000;
 const limitMs = 600_000;
 
-/** Undefined if it is not installed. */
+/** The comments on each shell step of a page, in the order of the steps. */
+type PageComments = readonly (readonly ShellCheckComment[])[];
+
+/** Checks the pages whose steps have changed since the last time. Returns undefined if ShellCheck is not installed. */
 export async function runShellCheck(
-  steps: readonly Step[],
+  pages: readonly Runbook[],
   env: Io['env'],
 ): Promise<ShellCheckComments | undefined> {
-  const codes = [...new Set(steps.map(({ code }) => code))];
+  const version = await callShellCheck(['--version'], tmpdir(), env);
+  if (version === undefined) return undefined;
+  const cache = openPageCache<PageComments>({ env, buildId });
+  const options = [version.stdout, env['SHELLCHECK_OPTS']];
+  const entries = pages.map((page) => {
+    const steps = listShellSteps(page);
+    const key = { path: page.file, absolute: resolve(page.file), options };
+    const text = JSON.stringify(steps.map(({ code }) => code));
+    return { steps, key, text, cached: steps.length > 0 ? cache?.find(key, text) : [] };
+  });
+  const unchecked = entries.flatMap(({ steps, cached }) => (cached ? [] : steps));
+  const found = await checkScripts([...new Set(unchecked.map(({ code }) => code))], env);
+  const byStep = new Map<Step, readonly ShellCheckComment[]>();
+  for (const { steps, key, text, cached } of entries) {
+    const comments = cached ?? steps.map(({ code }) => found.get(code) ?? []);
+    if (cached === undefined) cache?.keep(key, text, comments);
+    for (const [at, step] of steps.entries()) byStep.set(step, comments[at] ?? []);
+  }
+  return byStep;
+}
+
+async function checkScripts(codes: readonly string[], env: Io['env']) {
   const found = new Map(codes.map((code): [string, ShellCheckComment[]] => [code, []]));
   const folder = mkdtempSync(join(tmpdir(), 'shellcheck-steps-'));
   try {
     for (let from = 0; from < codes.length; from += stepsPerProcess) {
       const batch = codes.slice(from, from + stepsPerProcess);
       for (const [at, code] of batch.entries()) writeFileSync(join(folder, `${at}`), `${code}\n`);
-      const comments = await checkFiles(Object.keys(batch), folder, env);
-      if (comments === undefined) return undefined;
-      for (const comment of comments) found.get(batch[Number(comment.file)] ?? '')?.push(comment);
+      for (const comment of await checkFiles(Object.keys(batch), folder, env))
+        found.get(batch[Number(comment.file)] ?? '')?.push(comment);
     }
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
-  return new Map(steps.map((step) => [step, found.get(step.code) ?? []]));
+  return found;
 }
 
 async function checkFiles(files: readonly string[], cwd: string, env: Io['env']) {
@@ -61,7 +87,24 @@ async function checkFiles(files: readonly string[], cwd: string, env: Io['env'])
     '--severity=info',
     `--exclude=${excludedCodes.join(',')}`,
   ];
-  const result = await execa('shellcheck', [...options, ...files], {
+  const result = await callShellCheck([...options, ...files], cwd, env);
+  try {
+    if (result?.exitCode !== 0 && result?.exitCode !== 1) throw result;
+    return answer.parse(JSON.parse(result.stdout)).comments;
+  } catch (cause) {
+    const why =
+      result?.stderr?.split('\n')[0] || (result?.code ?? result?.signal ?? 'unexpected output');
+    throw new UserError(
+      `ShellCheck has failed: ${why}`,
+      'install version 0.7 or later, or set `check/shellcheck` to `off` under `rules` in the config',
+      { cause },
+    );
+  }
+}
+
+/** Returns undefined if it is not installed. */
+async function callShellCheck(args: readonly string[], cwd: string, env: Io['env']) {
+  const result = await execa('shellcheck', args, {
     cwd,
     env,
     extendEnv: false,
@@ -71,17 +114,5 @@ async function checkFiles(files: readonly string[], cwd: string, env: Io['env'])
   });
   // The search for a missing program ends with EACCES if PATH has a folder that the user may not enter, as after `su`.
   const isInPath = env['PATH']?.split(':').some((folder) => existsSync(join(folder, 'shellcheck')));
-  if (result.code === 'ENOENT' || (result.code === 'EACCES' && !isInPath)) return undefined;
-  try {
-    if (result.exitCode !== 0 && result.exitCode !== 1) throw result;
-    return answer.parse(JSON.parse(result.stdout)).comments;
-  } catch (cause) {
-    const why =
-      result.stderr?.split('\n')[0] || (result.code ?? result.signal ?? 'unexpected output');
-    throw new UserError(
-      `ShellCheck has failed: ${why}`,
-      'install version 0.7 or later, or set `check/shellcheck` to `off` under `rules` in the config',
-      { cause },
-    );
-  }
+  return result.code === 'ENOENT' || (result.code === 'EACCES' && !isInPath) ? undefined : result;
 }

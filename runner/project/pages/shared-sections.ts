@@ -8,10 +8,11 @@ import type { Diagnostic } from '../../model/diagnostic.ts';
 import type { Violation } from '../../page/check/rule.ts';
 import { toDiagnostics } from '../../page/check/to-diagnostics.ts';
 import { parseMarkdown } from '../../page/parse/markdown.ts';
-import { readReferences, type SharedCopy } from '../../page/parse/references.ts';
+import type { SharedCopy } from '../../page/parse/references.ts';
 import { toLines } from '../../page/parse/source-text.ts';
 import { decodeUtf8 } from '../../system/utf-8.ts';
 import type { RunbookConfig } from '../config/runbook-config.ts';
+import { readProse } from './cached-readers.ts';
 import { readPage } from './page-files.ts';
 
 interface Comparison {
@@ -45,7 +46,7 @@ export function compareShared(file: string, text: string): Comparison {
   if (!/<!--\s*shared:/i.test(text)) return { findings, unsafe, fixed: text };
   const lineEnd = /\r\n|\r|\n/.exec(text)?.[0] ?? '\n';
   let lines = text.split(/(?<=\n|\r(?!\n))/);
-  for (const copy of readReferences(text).copies.toReversed()) {
+  for (const copy of readProse(file, text).copies.toReversed()) {
     const { target, span, endLine = span.line + 1 } = copy;
     const report = (message: string, isUnsafe: boolean): void => {
       const finding: Violation = { code: 'check/shared-section', span, message };
@@ -84,9 +85,10 @@ function readSource(
   if (endLine === undefined)
     return { problem: 'Missing `<!-- /shared -->`: add it on a line of its own below' };
   if (span.column > 1) return { problem: 'A shared section cannot be inside a list or a quote' };
+  const source = resolve(dirname(file), target);
   let text: string;
   try {
-    const bytes = readPage(resolve(dirname(file), target));
+    const bytes = readPage(source);
     if (bytes === undefined)
       return { problem: `Cannot find \`${target}\` from this page's folder` };
     text = decodeUtf8(bytes, target).trim();
@@ -94,7 +96,7 @@ function readSource(
     if (!isUserError(error)) throw error;
     return { problem: error.message };
   }
-  if (text.startsWith('---') || readReferences(text).copies.length > 0)
+  if (text.startsWith('---') || readProse(source, text).copies.length > 0)
     return {
       problem: `\`${target}\` cannot be shared: it has front matter or a shared section of its own`,
     };

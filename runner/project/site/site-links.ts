@@ -6,9 +6,9 @@ import { isExternal } from '../../model/decision.ts';
 import { allSteps } from '../../model/outline.ts';
 import { removeBase, type SiteLayout } from '../../model/site.ts';
 import type { Violation } from '../../page/check/rule.ts';
-import { readReferences } from '../../page/parse/references.ts';
 import { spanInLine } from '../../page/parse/source-text.ts';
 import { findLinked, pagePath } from '../../plan/site-paths.ts';
+import { readProse } from '../pages/cached-readers.ts';
 import { SiteMap, withSlash } from './site-map.ts';
 
 export class SiteLinks {
@@ -16,8 +16,6 @@ export class SiteLinks {
   readonly #site: SiteLayout;
   /** By absolute file name. */
   readonly #anchors = new Map<string, readonly string[]>();
-  /** By the text of a page, which is asked for its links and for its anchors. */
-  readonly #references = new Map<string, ReturnType<typeof readReferences>>();
 
   constructor(site: SiteLayout) {
     if (!existsSync(site.folder))
@@ -41,7 +39,7 @@ export class SiteLinks {
         },
       ];
     if (!this.map.texts.has(file)) return [];
-    return this.#readReferences(text).links.flatMap(({ target, span }): Violation[] => {
+    return readProse(file, text).links.flatMap(({ target, span }): Violation[] => {
       const message = isExternal({ page: target })
         ? undefined
         : this.#whyDead(file, target, isRunbook);
@@ -52,12 +50,6 @@ export class SiteLinks {
         'if the link is right, set `site.base`, `site.locales` or `site.routes` in the config';
       return [{ code: 'check/dead-link', span, message, ...(isUnknown && { hint }) }];
     });
-  }
-
-  #readReferences(text: string) {
-    const references = this.#references.get(text) ?? readReferences(text);
-    this.#references.set(text, references);
-    return references;
   }
 
   #whyUnpublished(file: string, text: string): string | undefined {
@@ -102,7 +94,7 @@ export class SiteLinks {
       ...(runbook.runbook ? ['tests'] : []),
       ...(runbook.headings ?? []).map(({ anchor }) => anchor),
       ...allSteps(runbook).map(({ id }) => `step-${id}`),
-      ...this.#readReferences(this.map.texts.get(file) ?? '').htmlAnchors,
+      ...readProse(file, this.map.texts.get(file) ?? '').htmlAnchors,
     ];
     this.#anchors.set(file, anchors);
     return anchors;

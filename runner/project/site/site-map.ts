@@ -14,8 +14,8 @@ import {
 } from '../../model/site.ts';
 import { readPageBytes } from '../../page/page-bytes.ts';
 import { alertSlug, runbookUrlPath } from '../../page/parse/alert-slug.ts';
-import { parseRunbook } from '../../page/parse/parse-runbook.ts';
 import { pagePath } from '../../plan/site-paths.ts';
+import { readUnchecked } from '../pages/cached-readers.ts';
 import { findOriginal } from './layout.ts';
 
 export interface RouteClash {
@@ -35,7 +35,6 @@ export class SiteMap {
   readonly texts = new Map<string, string>();
   readonly #site: SiteLayout;
   readonly #byPath = new Map<string, string>();
-  readonly #parsed = new Map<string, Runbook>();
   #bySlug: ReadonlyMap<string, string> | undefined;
 
   constructor(site: SiteLayout) {
@@ -117,11 +116,7 @@ export class SiteMap {
   }
 
   parse(file: string): Runbook {
-    const runbook =
-      this.#parsed.get(file) ??
-      parseRunbook({ path: file, text: this.texts.get(file) ?? '' }).runbook;
-    this.#parsed.set(file, runbook);
-    return runbook;
+    return readUnchecked(file, this.texts.get(file) ?? '');
   }
 
   #findOwnFile(path: string): string | undefined {

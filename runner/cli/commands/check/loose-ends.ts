@@ -5,7 +5,7 @@ import { findDetours, findPlainCommands } from '../../../page/check/loose-ends.t
 import { splitLines } from '../../../page/check/rule.ts';
 import { applyOwnSilences } from '../../../page/check/silences.ts';
 import { toDiagnostics } from '../../../page/check/to-diagnostics.ts';
-import { readPlainText } from '../../../page/parse/plain-text.ts';
+import { readProse } from '../../../project/pages/cached-readers.ts';
 import type { OpenedPages } from '../../../project/pages/open-pages.ts';
 
 export function checkLooseEnds({ pages, sources, settings }: OpenedPages): readonly Diagnostic[] {
@@ -13,7 +13,7 @@ export function checkLooseEnds({ pages, sources, settings }: OpenedPages): reado
     const text = sources.get(page.file);
     if (page.runbook === undefined || page.isRefused || text === undefined) return [];
     const lines = splitLines(text);
-    const { blocks, queries, paragraphs } = readPlainText(text);
+    const { blocks, queries, paragraphs } = readProse(page.file, text);
     const findings = [
       ...applyOwnSilences(
         [...findPlainCommands(page, blocks, queries)],

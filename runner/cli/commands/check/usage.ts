@@ -6,8 +6,8 @@ import { applyOwnSilences } from '../../../page/check/silences.ts';
 import { toDiagnostics } from '../../../page/check/to-diagnostics.ts';
 import { findUsageMistakes } from '../../../page/check/usage/find-mistakes.ts';
 import { readUsage } from '../../../page/check/usage/usage.ts';
-import { readSnippets } from '../../../page/parse/snippets.ts';
 import { loadCommandTable } from '../../../project/config/command-table.ts';
+import { readProse } from '../../../project/pages/cached-readers.ts';
 import type { OpenedPages } from '../../../project/pages/open-pages.ts';
 
 export async function checkUsage({
@@ -21,7 +21,7 @@ export async function checkUsage({
   return [...sources].flatMap(([file, text]) => {
     if (!names.some((name) => text.includes(`${name} `))) return [];
     const lines = splitLines(text);
-    const mistakes = findUsageMistakes(readSnippets(text), lines, programs);
+    const mistakes = findUsageMistakes(readProse(file, text).snippets, lines, programs);
     return toDiagnostics(applyOwnSilences(mistakes, lines, 'check/usage'), file, rules);
   });
 }

@@ -1,6 +1,6 @@
 // Decides which files `runbook init` writes, and what to do next. Writes nothing itself.
 
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { isAbsolute, join, relative } from 'node:path';
 import { UserError } from '../../../errors.ts';
 import { optionalCodes } from '../../../page/check/optional-codes.ts';
@@ -10,6 +10,7 @@ import { findConfig } from '../../../project/config/config.ts';
 import { sitePackages } from '../../../project/site/site-packages.ts';
 import { quoteForBash } from '../../../shell/quote.ts';
 import type { Io } from '../../../system/io.ts';
+import { packageName } from '../../../system/version.ts';
 import { drafts } from './drafts.ts';
 import { bareLab, exampleRules, firstLab, type Layout, labPath } from './first-lab.ts';
 import { type FirstFile, firstConfig, firstPages } from './first-pages.ts';
@@ -56,15 +57,20 @@ export function scaffold(folder: string, options: ScaffoldOptions, { cwd, env }:
   ];
   const notes = [
     ...forAlerts.notes,
-    ...(config && settings ? [`add these keys to \`${relative(cwd, config)}\`:\n${settings}`] : []),
-    ...(astro
-      ? [`add the plugin to \`${astro}\`: \`runbook explain starlight-plugin\` shows how`]
+    ...(config && settings
+      ? [`add these keys to \`${relative(cwd, config)}\`, unless it has them:\n${settings}`]
       : []),
+    ...(astro ? listPluginNotes(astro, cwd) : []),
   ];
   // With `npx` there is no `runbook` in PATH. `--no` keeps npx from installing another package of that name.
   const program = env['npm_command'] === 'exec' ? 'npx --no runbook' : 'runbook';
   const kept = [config ? relative(cwd, config) : [], astro ?? []].flat();
   return { files, kept, notes, next: nextCommands(program, layout, systems, packages.add) };
+}
+
+function listPluginNotes(astroConfig: string, cwd: string): readonly string[] {
+  if (readFileSync(join(cwd, astroConfig), 'utf8').includes(`${packageName}/starlight`)) return [];
+  return [`add the plugin to \`${astroConfig}\`: \`runbook explain starlight-plugin\` shows how`];
 }
 
 function requirePages(pages: readonly FirstFile[]): void {

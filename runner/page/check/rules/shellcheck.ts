@@ -37,8 +37,10 @@ export function* placeComments(
   lines: readonly string[],
   comments: ShellCheckComments,
 ): Iterable<Violation> {
+  const steps = listShellSteps(runbook).filter((step) => comments.get(step)?.length);
+  if (steps.length === 0) return;
   const isExplained = explainByPage(runbook);
-  for (const step of listShellSteps(runbook)) {
+  for (const step of steps) {
     for (const { line, column, endLine, endColumn, code, message } of comments.get(step) ?? []) {
       const at = {
         start: findOffset(step, line, column),

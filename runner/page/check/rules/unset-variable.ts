@@ -9,8 +9,10 @@ export function* findUnsetVariables(
   lines: readonly string[],
   supplied: ReadonlySet<string>,
 ): Iterable<Violation> {
+  const steps = listReadersSteps(runbook);
+  if (steps.length === 0) return;
   const { byStep, hasLoader } = findOuterNames(runbook);
-  for (const step of hasLoader ? [] : listReadersSteps(runbook)) {
+  for (const step of hasLoader ? [] : steps) {
     for (const [name, at] of byStep.get(step) ?? []) {
       if (supplied.has(name)) continue;
       yield {

@@ -2,13 +2,14 @@
 import { expect, test } from 'vitest';
 import { parseRunbook } from '../../../../runner/index.ts';
 import { findDetours, findPlainCommands } from '../../../../runner/page/check/loose-ends.ts';
+import { parseMarkdown } from '../../../../runner/page/parse/markdown.ts';
 import { readPlainText } from '../../../../runner/page/parse/plain-text.ts';
 import { block } from '../../../support/judge-page.ts';
 import { look, page } from '../../plan/walk/walk-pages.ts';
 
 function countFindings(body: string): number {
   const text = page(`${look('dbctl status')}\n${body}\n`);
-  const { blocks, paragraphs } = readPlainText(text);
+  const { blocks, paragraphs } = readPlainText(parseMarkdown(text));
   const { runbook } = parseRunbook({ path: 'p.md', text });
   return [...findPlainCommands(runbook, blocks), ...findDetours(paragraphs)].length;
 }

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { findUsageMistakes } from '../../../../runner/page/check/usage/find-mistakes.ts';
 import { readUsage } from '../../../../runner/page/check/usage/usage.ts';
+import { parseMarkdown } from '../../../../runner/page/parse/markdown.ts';
 import { readSnippets } from '../../../../runner/page/parse/snippets.ts';
 import { mayCall } from '../../../../runner/results/record/may-call.ts';
 
@@ -15,7 +16,7 @@ const programs = readUsage({
 /** Returns the marked word of each mistake. */
 function check(text: string): readonly string[] {
   const lines = text.split('\n');
-  return findUsageMistakes(readSnippets(text), lines, programs).map(
+  return findUsageMistakes(readSnippets(parseMarkdown(text)), lines, programs).map(
     ({ span }) => lines[span.line - 1]?.slice(span.column - 1, span.endColumn - 1) ?? '',
   );
 }
