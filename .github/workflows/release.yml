@@ -1,4 +1,4 @@
-# Publishes both packages when a tag such as v0.3.0 is pushed. CONTRIBUTING.md has the steps.
+# Publishes both packages when a tag such as v0.4.0 is pushed. CONTRIBUTING.md has the steps.
 name: release
 on:
   push:
