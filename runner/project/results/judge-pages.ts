@@ -1,7 +1,7 @@
 // Plans every test of the opened pages, and judges them against the committed record and the checkout's own.
 import { relative, resolve } from 'node:path';
 import type { Plan } from '../../model/plan.ts';
-import { readRecords } from '../../results/files/committed-record.ts';
+import { defaultRecord, readRecords } from '../../results/files/committed-record.ts';
 import { type LocalRun, readLocalRecord } from '../../results/files/local-record.ts';
 import { type Locate, nameTestOf } from '../../results/record/edited-pages.ts';
 import { type JudgedTest, judgeRecord, type Question } from '../../results/record/judge.ts';
@@ -18,7 +18,7 @@ export function judgePlans(
   { record, root }: { readonly record: string | undefined; readonly root: string },
   question: Question,
 ): readonly JudgedTest[] {
-  const committed = record === undefined ? [] : readRecords(record, root);
+  const committed = readRecords(record ?? defaultRecord, root);
   const tests = plans.map((plan) => nameTestOf(plan, question.locate));
   const runs = mergeRuns<LocalRun>(
     committed.flatMap((file) => file.runs),

@@ -111,9 +111,11 @@ test('a declared file that is missing keeps every run from holding', async () =>
   });
 });
 
-test("without a record in the config, the checkout's own runs count", async () => {
-  const { edit, runbook } = await recordedProject();
+test("without a record in the config, the default file and the checkout's own runs count", async () => {
+  const { folder, edit, runbook } = await recordedProject();
   await edit('runbook.config.mjs', '"record":"runbook-record.json",', '');
+  expect((await runbook('judge docs')).exitCode).toBe(0);
+  await rm(join(folder, 'runbook-record.json'));
   expect((await runbook('judge docs')).exitCode).toBe(3);
   await runbook('run docs');
   expect((await runbook('judge docs')).exitCode).toBe(0);
