@@ -9,6 +9,7 @@ export const alone: readonly Call[] = [
   ['engram-ops config pin', 'CLUSTER_NODES is not set', 2],
   ['engram-ops version check --from 0.1.0 --to 0.2.0', '0.2.0'],
   ['runbook-changes revert hosts-3fa91c db-a --unit db', 'Expected --node or --dry-run', 2],
+  ['engram-ops deploy db-a db-a --dry-run', 'three different hosts', 2],
   ['engram-ops train', 'need a checkout', 2],
   [
     'engram key create --file keys.json --name ops --scope admin; engram key list --file keys.json',
@@ -145,6 +146,14 @@ export const inCluster: readonly Call[] = [
   ],
   ['engram-ops certificate renew node-1 --secrets none', 'cannot sign', 1],
   ['engram-ops certificate revert node-1', 'not from the last renewal', 1],
+  // These four need real hosts, where scenarios run them. Here they get as far as their first look.
+  ['engram-ops secret status', 'not known on test hosts', 3],
+  ['engram-ops secret copy node-1 --dry-run', 'not known on test hosts', 3],
+  ['engram-ops secret rotate --dry-run', 'engram-secrets does not exist', 1],
+  ['engram-ops node repair-permissions node-1', 'not the name of a known user', 3],
+  ['engram-ops node rebuild node-1', 'has all its copies'],
+  ['engram-ops node replace node-1 node-4 --dry-run', 'node-1 is alive', 1],
+  ['engram-ops node restart-all', 'All nodes have restarted'],
   ['engram-ops node restart node-1', 'node-1 restarted'],
   ['engram-ops node reload node-1 --dry-run', 'can be reloaded'],
   ['engram-ops node add node-4', 'node-4'],
@@ -153,6 +162,7 @@ export const inCluster: readonly Call[] = [
     'engram-ops rebalance start; engram-ops rebalance wait; engram-ops rebalance status; engram-ops balance check',
     'node-4',
   ],
+  ['engram-ops node remove node-4 --dry-run', 'Plan: remove node-4'],
   ['engram-ops rebalance retry', 'No move has failed'],
   ['engram-ops node decommission node-4', 'has left'],
   ['engram-ops node shutdown node-4', '`node-4` is `left`', 3],
@@ -162,6 +172,17 @@ export const inCluster: readonly Call[] = [
     'engram-ops upgrade run --to 0.2.0; engram-ops upgrade finalize; engram-ops upgrade wait; engram-ops upgrade status',
     '0.2.0',
   ],
+  ['engram-ops upgrade rollback', 'which is final', 1],
+  [`engram-ops backup run --destination ${backups}`, 'snap_'],
+  [`engram-ops backup check --source ${backups}`, 'recent enough'],
+  [
+    `engram-ops backup restore --source ${backups} --to $(date +%s) --dry-run`,
+    'archived logs do not reach',
+    1,
+  ],
+  [onNode(`engram backup check --source ${backups}`), 'snap_'],
+  [onNode('engram backup prune-local --keep-last 10'), /snapshot/],
+  ['engram-ops backup prune --keep-last 1', /removed \d snapshots/],
   [
     'engram-ops node pause node-3; engram-ops node resume node-3; engram-ops node kill node-3; engram-ops node start node-3; engram-ops node stop node-3',
     'node-3',
@@ -199,6 +220,8 @@ export const inLab: readonly Call[] = [
   ['runbook-lab check lab.yml', /runs without it.*is valid/s],
   // A shell script, which uses no Node. `test/containers/` runs it.
   ['runbook-lab container --help', 'privileged'],
+  // It would build images for minutes. `npm run verify -- --kubernetes` runs it.
+  ['runbook-lab kubernetes --help', 'sandbox'],
   ['runbook-lab prepare lab.yml', 'cached'],
   ['runbook-lab up lab.yml --monitoring; runbook-lab list', 'app-1'],
   ['runbook-lab shell monitoring -- curl -s localhost:9090/api/v1/rules', '"team":"x"'],

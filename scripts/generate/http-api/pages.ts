@@ -1,4 +1,5 @@
-// Generates the reference of the HTTP API: an overview and one page per resource.
+// Generates the reference of the HTTP API: an overview and one page per resource. A plugin that renders
+// `openapi.json` would give each operation a page, with the schema of an error repeated for every status.
 import { join, resolve } from 'node:path';
 import type { GeneratedFile } from '../generated-file.ts';
 import { operationSection } from './operation-section.ts';
