@@ -1,6 +1,7 @@
 // Generates pages and scripts with the same trivial commands in the formats of the compared programs.
 
-const facts = 'runbook: { risk: low, duration: 1m, prerequisites: [], rollback: None. }';
+const facts =
+  'runbook: { local: true, risk: low, duration: 1m, prerequisites: [], rollback: None. }';
 
 export function runbookPage(steps: readonly (readonly [code: string, output: string])[]): string {
   const blocks = steps.map(([code, output]) =>
