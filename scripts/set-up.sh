@@ -11,22 +11,14 @@
 set -eu
 cd "$(dirname "$0")/.."
 
+sh scripts/setup/require-node.sh
 sh scripts/setup/install-packages.sh
-node=node_modules/.bin/node
-if [ ! -x "$node" ]; then
-  # No package for this processor, or a C library other than glibc.
-  node=node
-  if ! node -e 'process.exit(process.features.typescript ? 0 : 1)'; then
-    echo "setup: Node $(node --version) does not read TypeScript, and npm has no other one for this system. Run: $(sh scripts/setup/install-command.sh nodejs)" >&2
-    exit 2
-  fi
-fi
 
 # The launchers start the sources, which takes twice as long, while a bundle is older than they are.
 sources='host cluster lab ops runner scripts/bundle scripts/bundle-programs.ts package.json package-lock.json'
 for bundle in build/engram.cjs build/engram-ops.cjs build/runner/bin/runbook.cjs build/licenses/LICENSE; do
   if [ ! -f "$bundle" ] || [ -n "$(find $sources -newer "$bundle" -print -quit)" ]; then
-    "$node" scripts/bundle-programs.ts
+    node scripts/bundle-programs.ts
     break
   fi
 done

@@ -11,7 +11,7 @@ jobs:
   readme:
     runs-on: ubuntu-latest
     # A plain container: both commands must work without privileges.
-    container: { image: "node:20-trixie" }
+    container: { image: "node:26-trixie" }
     steps:
       - uses: actions/checkout@v6
       # The workspace belongs to another user than the container's: https://github.com/actions/runner/issues/2033
@@ -56,7 +56,7 @@ jobs:
           - --part mutants policy reuse reverts
     # Test clusters need Debian, privileges, and a volume: a machine's disk cannot be on the container's overlay.
     # GitHub mounts the home, which has the image, by itself.
-    container: { image: "node:24-bookworm", options: --privileged --init, volumes: [/tmp] }
+    container: { image: "node:26-bookworm", options: --privileged --init, volumes: [/tmp] }
     steps:
       # The site reads renamed pages from the history.
       - uses: actions/checkout@v6
@@ -79,7 +79,7 @@ jobs:
           { name: "logs-${{ strategy.job-index }}", path: .cache/test, include-hidden-files: true }
   audit:
     runs-on: ubuntu-latest
-    container: { image: "node:24-bookworm" }
+    container: { image: "node:26-bookworm" }
     steps:
       - uses: actions/checkout@v6
       - run: sh scripts/set-up.sh start && npm pack

@@ -11,7 +11,7 @@ jobs:
     runs-on: ubuntu-latest
     # Test clusters need Debian, privileges, and a volume: a machine's disk cannot be on the container's overlay.
     # GitHub mounts the home, which has the image, by itself.
-    container: { image: "node:24-bookworm", options: --privileged --init, volumes: [/tmp] }
+    container: { image: "node:26-bookworm", options: --privileged --init, volumes: [/tmp] }
     steps:
       - uses: actions/checkout@v6
       # The workspace belongs to another user than the container's: https://github.com/actions/runner/issues/2033

@@ -9,7 +9,7 @@ jobs:
   test:
     runs-on: ubuntu-latest
     # The same container as for a pull request, because test clusters need Debian and privileges.
-    container: { image: "node:24-bookworm", options: --privileged --init, volumes: [/tmp] }
+    container: { image: "node:26-bookworm", options: --privileged --init, volumes: [/tmp] }
     steps:
       - uses: actions/checkout@v6
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
@@ -43,7 +43,7 @@ jobs:
     timeout-minutes: 10
     steps:
       - uses: actions/setup-node@v6
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       - uses: actions/download-artifact@v7
         with: { name: packages }
       # A file that npm already has is skipped, so this job can be repeated.

@@ -22,7 +22,7 @@ jobs:
       matrix: { shard: [1, 2, 3, 4, 5, 6, 7, 8] }
     # Test clusters need Debian, privileges, and a volume: a machine's disk cannot be on the container's overlay.
     # GitHub mounts the home, which has the image, by itself.
-    container: { image: "node:24-bookworm", options: --privileged --init, volumes: [/tmp] }
+    container: { image: "node:26-bookworm", options: --privileged --init, volumes: [/tmp] }
     env:
       SINCE: ${{ inputs.since }}
       SHARD: ${{ matrix.shard }}
@@ -53,7 +53,7 @@ jobs:
     if: ${{ !cancelled() }}
     runs-on: ubuntu-latest
     # The same image as the shards: a cache is only found where the same program for compression is installed.
-    container: { image: "node:24-bookworm" }
+    container: { image: "node:26-bookworm" }
     outputs:
       built: ${{ steps.build.outcome == 'success' }}
     steps:

@@ -19,6 +19,8 @@ export type DebianImage = {
 const basePackages = [
   ...['systemd-sysv', 'dbus', 'openssh-server', 'openssh-client', 'sudo', 'cron', 'curl', 'jq'],
   ...['iproute2', 'nftables', 'procps', 'ca-certificates', 'bsdextrautils'],
+  // The official builds of Node need it.
+  'libatomic1',
   ...['prometheus', 'prometheus-alertmanager', 'prometheus-blackbox-exporter'],
 ];
 

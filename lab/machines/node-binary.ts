@@ -13,8 +13,7 @@ import { LabError, lastLines } from '../system/error.ts';
 import { attempt } from '../system/run.ts';
 import { readNodeLicense } from './node-license.ts';
 
-/** The one that a checkout pins. */
-export const downloadedVersion = '24.24.0';
+const downloadedVersion = '26.15.1';
 
 /** Puts it into `folder` once, beside its `.LICENSE`; layers link to this copy. `debian`: the layer on which it has to run. */
 export async function provideNode(folder: string, debian: string): Promise<string> {

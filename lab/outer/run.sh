@@ -15,7 +15,7 @@ Options:
   --engine <name>  docker or podman (default: the first of podman and docker
                    that answers)
   --base <image>   build on this image, a Debian with Node and npm (default:
-                   node:24-trixie-slim)
+                   node:26-trixie-slim)
   -h, --help       display help for command
 
 Examples:

@@ -4,7 +4,6 @@ import { enableCompileCache } from 'node:module';
 import { describeBug, HostTrouble } from '../errors.ts';
 import { exitCodes } from '../system/exit-code.ts';
 import { version } from '../system/version.ts';
-import { tooOld } from './node-version.ts';
 import { toOutput } from './output.ts';
 
 const interrupt = new AbortController();
@@ -87,11 +86,7 @@ async function main(argv: readonly string[]): Promise<number> {
 }
 
 const argv = process.argv.slice(2);
-const complaint = tooOld(process.versions.node);
-if (complaint !== null) {
-  process.stderr.write(complaint);
-  process.exitCode = exitCodes.usage;
-} else if (argv.length === 1 && argv[0] === '--version') {
+if (argv.length === 1 && argv[0] === '--version') {
   // Called often by scripts and prompts, so no module is loaded for it.
   process.stdout.write(`${version}\n`);
 } else {

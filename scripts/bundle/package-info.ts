@@ -7,8 +7,8 @@ export type PackageInfo = {
   readonly name: string;
   readonly version: string;
   readonly license: string;
-  /** From `engines`, such as `20.16`. */
-  readonly oldestNode: string;
+  /** The major version in `engines`. */
+  readonly oldestNode: number;
 };
 
 export async function readPackageInfo(root: string): Promise<PackageInfo> {
@@ -18,10 +18,10 @@ export async function readPackageInfo(root: string): Promise<PackageInfo> {
     readonly license: string;
     readonly engines: { readonly node: string };
   };
-  return { ...info, oldestNode: engines.node.replace('>=', '') };
+  return { ...info, oldestNode: Number(engines.node.replace('>=', '')) };
 }
 
-/** Keeps the project's package.json out of a bundle, except for `version`, `engines` and the given keys. */
+/** Keeps the project's package.json out of a bundle, except for `version` and the given keys. */
 export function shortPackageFile(root: string, keys: readonly string[] = []): Plugin {
   return {
     name: 'short package file',
@@ -29,7 +29,7 @@ export function shortPackageFile(root: string, keys: readonly string[] = []): Pl
       onLoad({ filter: /package\.json$/ }, async ({ path }) => {
         if (path !== join(root, 'package.json')) return undefined;
         const whole = JSON.parse(await readFile(path, 'utf8'));
-        const kept = ['version', 'engines', ...keys].map((key) => [key, whole[key]]);
+        const kept = ['version', ...keys].map((key) => [key, whole[key]]);
         return { contents: JSON.stringify(Object.fromEntries(kept)), loader: 'json' };
       });
     },

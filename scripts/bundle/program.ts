@@ -31,10 +31,10 @@ export type Program = {
   /** What `import.meta.url` stands for in all modules, relative to the loader. */
   readonly sourcePath: string;
   /** The error for an unsupported Node. `%s` stands for its version. */
-  readonly tooOld: (oldestNode: string) => string;
+  readonly tooOld: (oldestNode: number) => string;
   readonly libraries: readonly Library[];
   readonly define?: Readonly<Record<string, string>>;
-  /** The keys of package.json that it reads, besides `version` and `engines`. */
+  /** The keys of package.json that it reads, besides `version`. */
   readonly packageKeys?: readonly string[];
 };
 
@@ -48,7 +48,7 @@ export async function bundleProgram(root: string, target: string, program: Progr
   const from = (contents: string) => ({ stdin: { contents, resolveDir: root } });
   const [code, loader, ...metafiles] = await Promise.all([
     bundle(root, {
-      ...from(`import './scripts/bundle/old-node.ts'; ${entry}`),
+      ...from(entry),
       banner: {
         js: `const LOADER_FILE = __dirname + "/${name}.cjs";
 const IMPORT_URL = require("node:url").pathToFileURL(__dirname + "/${program.sourcePath}").href;`,
@@ -106,7 +106,6 @@ export function bundleLibrary(
 ): Promise<Metafile> {
   return bundleFile(root, file, {
     entryPoints: [entry],
-    inject: ['scripts/bundle/old-node.ts'],
     banner: { js: 'const IMPORT_URL = require("node:url").pathToFileURL(__filename).href;' },
     define: { ...define, 'import.meta.url': 'IMPORT_URL' },
   });

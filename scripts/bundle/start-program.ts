@@ -3,21 +3,13 @@
 
 /** Defined by the bundler. */
 declare const PROGRAM_FILE: string;
-declare const OLDEST_NODE: string;
+declare const OLDEST_NODE: number;
 declare const TOO_OLD: string;
 
-if (isOlder(process.versions.node, OLDEST_NODE)) {
+if (Number.parseInt(process.versions.node, 10) < OLDEST_NODE) {
   process.stderr.write(TOO_OLD.replace('%s', process.versions.node));
   process.exitCode = 2;
 } else {
-  // Node 20 has no compile cache.
-  require('node:module').enableCompileCache?.();
+  require('node:module').enableCompileCache();
   require(PROGRAM_FILE);
-}
-
-/** `localeCompare` would load the data of ICU at every start. */
-function isOlder(version: string, oldest: string): boolean {
-  const [major = 0, minor = 0] = version.split('.').map(Number);
-  const [oldestMajor = 0, oldestMinor = 0] = oldest.split('.').map(Number);
-  return major < oldestMajor || (major === oldestMajor && minor < oldestMinor);
 }

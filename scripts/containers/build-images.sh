@@ -19,10 +19,10 @@ shipped() {
 # The store outlasts the sandbox, and a container left in it would hold on to an old image.
 podman ps --all --quiet | xargs -rn 1 podman rm --force --ignore --depend --time 0
 
-if ! podman image exists node:24-slim; then
-  podman import --change 'ENV PATH=/usr/local/bin:/usr/sbin:/usr/bin' /store/debian.tar debian
+if ! podman image exists node:26-slim; then
+  podman import --change 'ENV PATH=/usr/local/bin:/usr/sbin:/usr/bin' /store/debian-base.tar debian
   derive pause /usr/bin 'FROM scratch' 'COPY catatonit /' 'ENTRYPOINT ["/catatonit", "-P"]'
-  derive node:24-slim /opt 'FROM debian' 'COPY node/node /usr/local/bin/' 'COPY npm /usr/local/lib/node_modules/npm' \
+  derive node:26-slim /opt 'FROM debian' 'COPY node/node /usr/local/bin/' 'COPY npm /usr/local/lib/node_modules/npm' \
     'RUN ln -s ../lib/node_modules/npm/bin/npm-cli.js /usr/local/bin/npm && echo node:x:1000:1000::/tmp:/bin/sh >>/etc/passwd'
 fi
 # npm files what it caches under the registry's address.

@@ -16,7 +16,7 @@ export async function buildImages(
   onStage: (stage: string) => void,
 ): Promise<Sandbox> {
   mkdirSync(podImages, { recursive: true });
-  const debian = join(store, 'debian.tar');
+  const debian = join(store, 'debian-base.tar');
   if (!existsSync(debian)) {
     onStage('building the base image');
     const without = ['doc', 'man', 'locale'].map(
@@ -25,7 +25,8 @@ export async function buildImages(
     const draft = join(store, `${process.pid}.tar`);
     // In its own namespaces and in memory, so that an interrupted build leaves no mount and no tree on the host.
     const isolated = ['--mount', '--pid', '--kill-child', '--mount-proc', 'sh', '-c'];
-    const script = 'mount -t tmpfs tmpfs "$TMPDIR" && exec mmdebstrap --variant=apt "$@"';
+    const script =
+      'mount -t tmpfs tmpfs "$TMPDIR" && exec mmdebstrap --variant=apt --include=libatomic1 "$@"';
     const options = { stdin: 'ignore', killSignal: 'SIGKILL', env: { TMPDIR: podImages } } as const;
     await execa(options)`unshare ${isolated} ${script} sh ${without} bookworm ${draft}`;
     renameSync(draft, debian);

@@ -11,4 +11,3 @@ if [ ! -f "$stamp" ] || [ "$(cat "$stamp")" != "$wanted" ]; then
   npm ci --include=dev --ignore-scripts --no-audit --no-fund --loglevel=error >/dev/null
   printf '%s\n' "$wanted" >"$stamp"
 fi
-sh scripts/setup/link-node.sh

@@ -4,7 +4,7 @@
 # See https://docs.npmjs.com/cli/using-npm/scripts#life-cycle-scripts
 set -eu
 cd "$(dirname "$0")/../.."
-sh scripts/setup/link-node.sh
+sh scripts/setup/require-node.sh
 # `npm pack` in a fresh clone.
 [ -d node_modules/esbuild ] || sh scripts/setup/install-packages.sh
 # After the user's own `npm ci`, the set-up need not repeat it.
@@ -13,8 +13,4 @@ sh scripts/setup/link-node.sh
 sources='host cluster lab ops runner starlight public/schemas scripts/bundle scripts/bundle-package.ts package.json package-lock.json'
 done=build/THIRD-PARTY-NOTICES.md
 if [ -f "$done" ] && [ -z "$(find $sources -newer "$done" -print -quit)" ]; then exit 0; fi
-# As JavaScript first: the machine's own Node may be one that does not read TypeScript.
-builder=node_modules/.cache/bundle-package.mjs
-node_modules/.bin/esbuild scripts/bundle-package.ts --bundle --platform=node --format=esm --packages=external \
-  --outfile="$builder" --log-level=warning
-node "$builder"
+node scripts/bundle-package.ts

@@ -28,7 +28,7 @@ const packages = [
 
 /** It trusts the certificate authorities of this host, as a company's own base would. */
 const buildBase = `mount -t tmpfs tmpfs /mnt
-mmdebstrap --variant=apt --dpkgopt=force-unsafe-io trixie /mnt/root
+mmdebstrap --variant=apt --include=libatomic1 --dpkgopt=force-unsafe-io trixie /mnt/root
 cd /mnt/root/usr/local
 cp "$1" bin/node
 mkdir -p lib/node_modules && cp -rL "$2" lib/node_modules/npm

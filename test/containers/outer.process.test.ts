@@ -38,7 +38,7 @@ describe.for(['docker', 'podman'])(
       cd ~/clone
       ${container} sh -ec 'export ENGRAM_TEST_HOSTS=machines ENGRAM_TEST_REUSE_WHILE=$$
         for words in "up --nodes 1" down list "up --nodes 1" "down --all"; do npm run -s ops -- cluster $words; done'
-      ${engine} tag localhost/base node:24-trixie-slim
+      ${engine} tag localhost/base node:26-trixie-slim
       mkdir ~/bin; tar -xf /opt/base/base.tar -C ~ ./usr/local
       # The other engine does not answer.
       ln -s /bin/false ~/bin/${engine === 'docker' ? 'podman' : 'docker'}

@@ -16,7 +16,7 @@ export async function installOnOldestNode(files: Readonly<Record<string, string>
     mkdirSync(dirname(join(cwd, name)), { recursive: true });
     writeFileSync(join(cwd, name), text);
   }
-  const version = `${(await readPackageInfo('.')).oldestNode}.0`;
+  const version = `${(await readPackageInfo('.')).oldestNode}.0.0`;
   const { stdout: packed } = await execa`npm pack --silent --pack-destination ${cwd}`;
   await execa({
     cwd,

@@ -23,7 +23,7 @@ let tarball = '';
 /** The same for `runbook-runner`, which the guides are about. */
 let runnerTarball = '';
 
-/** Without the programs of this checkout: the machine's own Node runs what is installed. */
+/** Without the programs of this checkout. */
 const path = (process.env['PATH'] ?? '')
   .split(delimiter)
   .filter((entry) => !entry.startsWith(root))
@@ -121,7 +121,6 @@ describe.each([
     expect(await run('runbook', 'run', 'page.md')).toContain('✓ 1 passed');
     expect(await run('runbook', 'explain', 'runbook-format')).toContain('# The runbook format');
     expect(await run('engram', '--version')).toMatch(/^engram \d/);
-    // Node 20 itself loses the setting below a line of blanks.
     await writeFile(join(there, 'engram-ops.env'), 'CLUSTER_NODES=a\n  \nENGRAM_CA_FILE=ca.pem\n');
     const settings = { cwd: there, extendEnv: false, env: { ...env, XDG_CONFIG_HOME: there } };
     const shown = await execa('npx', ['--no', '--', 'engram-ops', 'config', 'show'], settings);
@@ -232,9 +231,8 @@ test('the guide to the plugin gives a new Starlight project a site that judges p
   const { devDependencies: versions, peerDependencies: peers } = JSON.parse(
     readFileSync(join(root, 'package.json'), 'utf8'),
   );
-  // Astro needs a newer Node than the runner does.
   const env = {
-    PATH: dirname(process.execPath) + delimiter + path,
+    PATH: path,
     ASTRO_TELEMETRY_DISABLED: '1',
     NODE_ENV: 'production',
   };

@@ -33,14 +33,8 @@ test('the lockfile holds the packages of every platform, not only of the one it 
 
 test('every dependency is pinned to an exact version', () => {
   const kinds = ['dependencies', 'devDependencies', 'optionalDependencies'];
-  const versions = ['package.json', 'scripts/pinned-node/package.json'].flatMap((path) => {
-    const own = JSON.parse(readFileSync(join(root, path), 'utf8')) as Readonly<
-      Record<string, Readonly<Record<string, string>> | undefined>
-    >;
-    return kinds.flatMap((kind) =>
-      Object.values(own[kind] ?? {}).filter((version) => version !== 'file:scripts/pinned-node'),
-    );
-  });
+  const own = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const versions = kinds.flatMap((kind) => Object.values(own[kind] ?? {}));
   expect(versions.length).toBeGreaterThan(20);
   expect(versions.filter((version) => !/^(npm:[\w@/-]+@)?\d+\.\d+\.\d+$/.test(version))).toEqual(
     [],
@@ -56,15 +50,3 @@ function isLocked(path: string, name: string): boolean {
     return packages[depth === 0 ? `node_modules/${key}` : key];
   });
 }
-
-test("no override is needed to accept the lockfile, because Debian 13's npm 9 forgets them in `npm ci`", () => {
-  const { overrides } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  const wanted = Object.values(packages).flatMap(({ dependencies = {} }) =>
-    Object.entries(dependencies),
-  );
-  expect(
-    wanted.filter(
-      ([name, version]) => name in overrides && /^\d/.test(version) && version !== overrides[name],
-    ),
-  ).toEqual([]);
-});

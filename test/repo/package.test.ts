@@ -73,9 +73,7 @@ test('all pages that ask for a Node ask for the same one', () => {
     const text = readFileSync(join(root, page), 'utf8');
     return [...new Set(text.match(/(?<=Node )\d+(?:\.\d+)?/g))];
   };
-  for (const page of ['README.md', 'runner/README.md'])
+  for (const page of ['README.md', 'runner/README.md', 'content/guides/write-a-runbook.md'])
     expect([page, ...listAsked(page)]).toEqual([page, oldest]);
-  // The tutorial first names the Node that Astro needs.
-  expect(listAsked('content/guides/write-a-runbook.md')).toEqual(['22.23', oldest]);
   expect(existsSync(join(root, 'LICENSE'))).toBe(true);
 });

@@ -46,12 +46,12 @@ test("the second run uses Node's compile cache, and late imports work with it", 
 
 test('an old Node gets an error', async () => {
   const folder = await scratchFolder({
-    'old.cjs': "Object.defineProperty(process.versions, 'node', { value: '20.9.0' });",
+    'old.cjs': "Object.defineProperty(process.versions, 'node', { value: '25.9.0' });",
   });
   await bundle(folder, 'console.log(1);');
   expect(await start(folder, [], ['--require', join(folder, 'old.cjs')])).toMatchObject({
     exitCode: 2,
     stdout: '',
-    stderr: 'Node 20.9.0 is older than 20.16',
+    stderr: 'Node 25.9.0 is older than 26',
   });
 });

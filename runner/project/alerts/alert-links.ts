@@ -171,9 +171,8 @@ export class AlertLinks {
   #addressOf({ page: { paths, runbook }, anchor }: Destination, name: string): string {
     // The route of an alert survives when its page is renamed.
     const path = paths.find((each) => each === runbookUrlPath(alertSlug(name))) ?? paths[0];
-    const query = (runbook.runbook?.parameters ?? [])
-      .flatMap(({ label }) => (label ? passLabel(label) : []))
-      .join('&');
+    const labels = (runbook.runbook?.parameters ?? []).flatMap(({ label }) => label ?? []);
+    const query = [...new Set(labels)].map(passLabel).join('&');
     return `${this.#base}${encodeURI(`${path}`)}${query && `?${query}`}${anchor && `#${encodeURI(anchor)}`}`;
   }
 }

@@ -109,7 +109,7 @@ async function importModule(
     throw new UserError(
       `\`${name}\` could not be loaded: ${reason}`,
       code === 'ERR_UNKNOWN_FILE_EXTENSION'
-        ? 'this version of Node cannot load TypeScript: use Node 22.18 or later, or write the config as `runbook.config.mjs`'
+        ? 'this build of Node cannot load TypeScript: use an official one, or write the config as `runbook.config.mjs`'
         : undefined,
       { cause: error },
     );

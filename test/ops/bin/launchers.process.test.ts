@@ -12,8 +12,6 @@ let root: string;
 beforeEach(async () => {
   root = await mkdtemp(join(tmpdir(), 'checkout-'));
   await cp(bin, join(root, 'ops/bin'), { recursive: true });
-  await mkdir(join(root, 'node_modules/.bin'), { recursive: true });
-  await symlink(process.execPath, join(root, 'node_modules/.bin/node'));
   for (const main of ['cluster/main.ts', 'ops/main.ts'])
     await write(main, "process.stdout.write('source');");
   await write('cluster/node/part.ts', '');

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { execa, type Options } from 'execa';
 
 const root = resolve(import.meta.dirname, '../../..');
-export const node = join(root, 'node_modules/.bin/node');
+export const node = process.execPath;
 /** What the program is made of. */
 export const sources = join(root, 'runner/cli/main.ts');
 /** Made before the tests by `support/bundle-runner.ts`. */

@@ -1,6 +1,6 @@
 // @module-tag full
 // Files in other encodings, of unusual depth and in other folders, and a host with little room.
-import { existsSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
@@ -51,15 +51,14 @@ test.for([
   expect(physicalLocation.artifactLocation.uri).toBe('team/docs/a.md');
 });
 
-// The pinned Node, and the host's own, which may be older.
-test.runIf(process.platform === 'linux').for([node, '/usr/bin/node'].filter(existsSync))(
-  'jq filters are judged under a limit on the address space, on %s',
-  async (program) => {
+test.runIf(process.platform === 'linux')(
+  'jq filters are judged under a limit on the address space',
+  async () => {
     const folder = await scratchFolder({
       'a.md': page('## Steps\n\n```bash\necho {}\n```\n\n```jq expect\n. == {}\n. == 1\n```\n'),
       'runbook.config.mjs': noTemplate,
     });
-    const limited = ['-c', 'ulimit -v 4000000 && exec "$@"', 'sh', program, main, 'run', 'a.md'];
+    const limited = ['-c', 'ulimit -v 4000000 && exec "$@"', 'sh', node, main, 'run', 'a.md'];
     const env = { ...cliEnvironment, RUNBOOK_CACHE: 'off' };
     const { exitCode, stdout } = await execa('sh', limited, { cwd: folder, env, reject: false });
     expect(stdout).toContain('Unexpected `false` from jq `. == 1`');

@@ -165,7 +165,7 @@ jobs:
         # The whole history: a site reads the dates and earlier addresses of its pages from it.
         with: { fetch-depth: 0 }
       - uses: actions/setup-node@v6
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       # Keeps the results of earlier runs and drills.
       - uses: actions/cache/restore@v5
         with:

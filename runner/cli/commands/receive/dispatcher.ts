@@ -171,11 +171,8 @@ export class Dispatcher {
     if (alerts.length > 0) this.#mention('left_out', { ...incident, alerts });
   }
 
-  /** Node 20 may collect an `AbortSignal.timeout` that only `AbortSignal.any` refers to. */
   #limitTime(): AbortSignal {
-    const late = new AbortController();
-    setTimeout(() => late.abort(), longestMs).unref();
-    return AbortSignal.any([late.signal, this.#closing.signal]);
+    return AbortSignal.any([AbortSignal.timeout(longestMs), this.#closing.signal]);
   }
 
   #takeRoom({ page }: AlertGroup, now: number): boolean {

@@ -84,3 +84,10 @@ test('a suggested link encodes its labels', async () => {
   const [found] = await check({ DiskFull: `${host}/x` }, page('', `alerts: [DiskFull], ${team}`));
   expect(found?.hint).toBe(`its page is at ${route}/disk-full/?team={{ $labels.team | urlquery }}`);
 });
+
+test('a suggested link has a label once, even if two parameters take it', async () => {
+  const team = '{ description: A team., example: a, label: team }';
+  const facts = `alerts: [DiskFull], parameters: { TEAM: ${team}, OWNER: ${team} }`;
+  const [found] = await check({ DiskFull: `${host}/x` }, page('', facts));
+  expect(found?.hint).toBe(`its page is at ${route}/disk-full/?team={{ $labels.team | urlquery }}`);
+});
