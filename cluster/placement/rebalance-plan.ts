@@ -142,7 +142,7 @@ class Layout {
     first: NodeId,
     reached: ReadonlyMap<NodeId, { readonly placed: Placed; readonly from: NodeId }>,
   ): void {
-    for (let to = last; to !== first; ) {
+    for (let to = last; to !== first;) {
       const step = reached.get(to);
       if (step === undefined) throw new Error(`Unexpected gap before \`${to}\`.`);
       const { placed, from } = step;

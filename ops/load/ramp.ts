@@ -41,7 +41,7 @@ export async function ramp(
   const steps: RampStep[] = [];
   let good: RampStep | undefined;
   let bad: RampStep | undefined;
-  for (let rate = limits.from, left = bisections; ; ) {
+  for (let rate = limits.from, left = bisections; ;) {
     const step = judgeStep(await measureAt(rate), limits.p99Ms);
     steps.push(step);
     if (step.kept_up) good = step;

@@ -41,7 +41,7 @@ function reduce(text: string, sequences: RegExp): Skeleton {
     to[length++] = end;
   };
   const copy = (start: number, end: number): void => {
-    for (let at = start; at < end; ) {
+    for (let at = start; at < end;) {
       const code = text.codePointAt(at) ?? 0;
       const next = at + (code > 0xffff ? 2 : 1);
       if (code < 0x80) put(code, at, next);

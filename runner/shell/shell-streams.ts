@@ -61,7 +61,7 @@ export class ShellStreams {
   /** Resolves when the remaining output of a dead shell has been read. It is in the kernel's buffers already. */
   async drain(): Promise<void> {
     const endsAt = performance.now() + drainLimitMs;
-    for (let idleTurns = 0, last = -1; idleTurns < 3 && performance.now() < endsAt; ) {
+    for (let idleTurns = 0, last = -1; idleTurns < 3 && performance.now() < endsAt;) {
       await new Promise<void>((resolve) => {
         setImmediate(resolve);
       });

@@ -11,7 +11,7 @@ const special = new Set('|&;<>()$`*?[]{}#~!\n\r');
 export function splitShellWords(line: string): ShellWords {
   const words: string[] = [];
   let word: string | undefined;
-  for (let at = 0; at < line.length; ) {
+  for (let at = 0; at < line.length;) {
     const char = line.charAt(at);
     if (char === ' ' || char === '\t') {
       if (word !== undefined) words.push(word);

@@ -5,6 +5,6 @@ cd "$(dirname "$0")/../.."
 node -e '
   const oldest = require("./package.json").engines.node.replace(">=", "");
   if (parseInt(process.versions.node, 10) < Number(oldest)) {
-    console.error(`setup: this is Node ${process.versions.node}, and the project needs ${oldest} or newer: https://nodejs.org/en/download`);
+    console.error("setup: this is Node %s, and the project needs %s or newer: https://nodejs.org/en/download", process.versions.node, oldest);
     process.exit(2);
   }'

@@ -122,7 +122,7 @@ const assist: Way = async ({ cwd, env }) => {
   await request('initialize', { protocolVersion: '2025-06-18', capabilities: {}, clientInfo });
   const use = (name: string, given: object) => request('tools/call', { name, arguments: given });
   const started = await use('start_runbook', { page: 'docs/page.md' });
-  for (let step = started.steps[0].step; step; )
+  for (let step = started.steps[0].step; step;)
     step = (await use('run_step', { run: started.run, step })).next;
   server.stdin?.end();
   return { exitCode: (await server).exitCode, output };

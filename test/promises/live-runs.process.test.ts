@@ -63,7 +63,7 @@ const ways: Record<string, Way> = {
     if (started.isError) return started.text;
     const { run } = started.data;
     let told = '';
-    for (let step: unknown = started.data['next']; step; ) {
+    for (let step: unknown = started.data['next']; step;) {
       let answer = await assistant.call('run_step', { run, step });
       if (answer.data['state'] === 'needs-approval') {
         await approve(folder, answer, target);

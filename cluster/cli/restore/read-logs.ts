@@ -180,7 +180,7 @@ export async function readArchived(
 /** The records from the beginning of a segment, as far as they are whole and follow each other. */
 export function decodeRecords(bytes: Uint8Array, first: number): readonly LogRecord[] {
   const records: LogRecord[] = [];
-  for (let offset = 0; offset < bytes.length; ) {
+  for (let offset = 0; offset < bytes.length;) {
     const decoded = decodeRecord(bytes, offset);
     if (decoded.kind !== 'record' || decoded.record.sequence !== first + records.length) break;
     records.push(decoded.record);

@@ -71,7 +71,7 @@ function splitTitle(
   const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
   const alerts: string[] = [];
   let form = '';
-  for (let start = 0; start < words.length; ) {
+  for (let start = 0; start < words.length;) {
     let end = Math.min(words.length, start + longestName);
     while (end > start && !keys.has(words.slice(start, end).join(''))) end -= 1;
     if (end > start) alerts.push(words.slice(start, end).join(''));

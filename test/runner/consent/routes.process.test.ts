@@ -115,7 +115,7 @@ const mcp: Drive = async (folder) => {
     >;
   try {
     const said = [await call('start_runbook', { page: 'a.md' })];
-    for (let step = said[0]?.['next']; step && said.length < 200; ) {
+    for (let step = said[0]?.['next']; step && said.length < 200;) {
       const answer = await call('run_step', { run: said[0]?.['run'], step });
       said.push(answer);
       if (answer['command'])

@@ -16,7 +16,7 @@ export function fromCram(source: string, name: string): ImportedPage {
   const notes: ImportNote[] = [];
   const body: string[] = [];
   let steps = 0;
-  for (let index = 0; index < lines.length; ) {
+  for (let index = 0; index < lines.length;) {
     const line = lines[index] ?? '';
     if (!line.startsWith('  $ ')) {
       const start = index;

@@ -32,7 +32,7 @@ export class Bell {
           this.#wake = resolve;
         });
       const endsAt = performance.now() + longestMs;
-      for (let heard = -1; heard !== this.#rings && performance.now() < endsAt; ) {
+      for (let heard = -1; heard !== this.#rings && performance.now() < endsAt;) {
         heard = this.#rings;
         await pause(quietMs, undefined, { signal }).catch(() => undefined);
       }

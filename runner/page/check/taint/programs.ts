@@ -64,7 +64,7 @@ function applyBuiltin(
 function formatText(args: readonly string[], { marks }: Shell): string {
   const [format = '', ...rest] = args[0] === '--' ? args.slice(1) : args;
   let text = '';
-  for (let left = -1; left !== rest.length && (left < 0 || rest.length > 0); ) {
+  for (let left = -1; left !== rest.length && (left < 0 || rest.length > 0);) {
     left = rest.length;
     text += format
       .replaceAll('\\n', '\n')

@@ -162,7 +162,7 @@ export class Operators {
       node.start();
     }
     const until = timeline.now + refilledMsMax;
-    for (let reason: string | null = ''; reason !== null; ) {
+    for (let reason: string | null = ''; reason !== null;) {
       await timeline.run(500);
       reason = await whyNotWhole(this.#world, this.leaving);
       if (reason !== null && timeline.now > until)

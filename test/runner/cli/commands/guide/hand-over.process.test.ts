@@ -57,7 +57,7 @@ const fresh = (values = { ZONE: 'west' }) =>
 /** Does the next steps as a reader would, until this many changes are made. */
 function read(start: Incident, effects: string[], changes: number): Incident {
   let incident = start;
-  for (const goal = effects.length + changes; effects.length < goal; ) {
+  for (const goal = effects.length + changes; effects.length < goal;) {
     const replay = new Replay(library, incident);
     const { file, step } = replay.cursor.position ?? expect.unreachable('No step is left');
     const { values } = offerStep(replay, file, [step]);
