@@ -157,7 +157,11 @@ async function describeTrend(
   const query = narrowQuery(value.query, wanted);
   const read = async (range: Range) => {
     const all = await prometheus.readSeries(query, range);
-    const samples = all.find(({ labels }) => isSameSeries(labels, match.labels))?.samples ?? [];
+    // A target that has got another label has left an older series behind, which also fits.
+    const [closest] = all
+      .filter(({ labels }) => isSameSeries(labels, match.labels))
+      .toSorted((one, other) => Object.keys(other.labels).length - Object.keys(one.labels).length);
+    const samples = closest?.samples ?? [];
     return { newest: samples.at(-1), onset: findOnset(samples, value.worse) };
   };
   const [{ newest, onset: ofDay }, { onset: ofHour }] = await Promise.all([read(day), read(hour)]);

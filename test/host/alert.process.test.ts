@@ -97,6 +97,16 @@ test('`--within` ends neither at a partial answer nor at an error, and asks less
   expect(asked).toBeLessThanOrEqual(5);
 });
 
+test('`show` takes the trend from the series that fires, not from one that it had before it got a label', async () => {
+  const before = { metric: { job: 'a' }, values: [[0, '7']] };
+  const now = { metric: { job: 'a', instance: 'b' }, values: [[0, '1']] };
+  const { address } = await mockPrometheus((query) => [
+    200,
+    query === 'failed > 0' ? oneSeries : { data: { result: [before, now] } },
+  ]);
+  expect((await runAlert(address, 'show', 'Failed')).stdout).toContain("The rule's value is 1.");
+});
+
 test('`show --optional` says why it has no trend, and passes', async () => {
   const broken = await mockPrometheus(() => [503, { error: 'restarting' }]);
   const slow = await mockPrometheus((query) =>
