@@ -20,7 +20,7 @@ export const alone: readonly Call[] = [
     'node-3',
   ],
   ['engram-ops cluster list; engram-ops cluster status', 'node-3'],
-  ['engram-ops cluster exec -- node --version', 'v20.'],
+  ['engram-ops cluster exec -- node --version', 'v26.0.0'],
 ];
 
 const onNode = (line: string) => `ssh node-3 "sudo ${line}"`;
