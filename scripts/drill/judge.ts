@@ -17,7 +17,7 @@ export function notificationProblems({
     aboutNode.test(alert) && !nodes.some((node) => `${first.title} ${first.text}`.includes(node));
   const unmarked = notifications
     // The page for undelivered alerts sends this one itself, and its name says that it is a test.
-    .filter(({ labels }) => labels?.['alertname'] !== 'DeliveryTest')
+    .filter(({ title }) => title !== 'DeliveryTest')
     .filter(({ title }) => !title.includes(drillMark))
     .map(({ receiver }) => `a notification to ${receiver} does not say that it is a drill`);
   return [

@@ -116,6 +116,11 @@ test('a notification that could be taken for a real one fails the drill', () => 
   ]);
 });
 
+test("a page's own test of the delivery need not say that it is a drill, and a chat gets no labels", () => {
+  const sent = { ...arrived(55, 'channel'), title: 'DeliveryTest', link: undefined };
+  expect(judge([arrived(50, 'channel'), sent]).problems).toEqual([]);
+});
+
 test('of several runs the worst one counts, and a page may take a minute', () => {
   const runs = [50, 66, 65].map((seconds) => judge([arrived(seconds, 'pager')]));
   expect(runs[2]?.problems).toEqual([]);
