@@ -2,7 +2,7 @@ import type { Proof } from './audit.ts';
 import type { Clients } from './clients.ts';
 import { policyOf, type StatedPolicy } from './policy.ts';
 import type { Route } from './route.ts';
-import type { Runbook, ScenarioFacts, Step } from './runbook.ts';
+import type { FixtureFacts, Runbook, ScenarioFacts, Step } from './runbook.ts';
 import { classOf, isChange } from './step-class.ts';
 
 /** In run order. `stand-in` runs in place of a step by hand. */
@@ -25,6 +25,18 @@ export type PhaseKind = (typeof phaseKinds)[number];
 export function ownerOf(kind: PhaseKind): 'fixture' | 'scenario' | 'page' {
   if (kind === 'steps' || kind === 'teardown') return 'page';
   return kind === 'fixture-setup' || kind === 'fixture-teardown' ? 'fixture' : 'scenario';
+}
+
+/**
+ * Returns the capture with the command prefix behind which a phase runs, or undefined for the local shell. A scenario
+ * breaks things, so it leaves the place of its page only if the fixture says so.
+ */
+export function findShellVariable(
+  { shell, scenarioShell = shell }: FixtureFacts,
+  kind: PhaseKind,
+): string | undefined {
+  const scenario = scenarioShell === 'local' ? undefined : scenarioShell;
+  return { page: shell, scenario, fixture: undefined }[ownerOf(kind)];
 }
 
 /** Steps that run in the same shell. */

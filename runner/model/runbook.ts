@@ -159,7 +159,7 @@ export interface RunbookFacts {
 export interface FixtureFacts {
   /** Variable, captured in Setup, with the command prefix that enters the target. Absent: the local shell. */
   readonly shell?: string;
-  /** The same for the shell of a scenario, which may do more than an operator. Absent: the local shell. */
+  /** The same for a scenario, which may do more than an operator, or `local` for the caller's host. Absent: `shell`. */
   readonly scenarioShell?: string;
   /** Absent: nothing watches what a page changes. */
   readonly audit?: AuditFacts;

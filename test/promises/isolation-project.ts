@@ -63,6 +63,9 @@ export function createUnguardedProject({ risk, place, target }: Unguarded): Reco
 /** The parts of a test that run in every scenario. */
 export const scenarioParts = ['setup', 'cause', 'page', 'outcome', 'recorder', 'fixture-teardown'];
 
+/** The parts of a test that belong to the fixture itself, and therefore run on the caller's host. */
+export const fixtureParts = ['setup', 'recorder', 'fixture-teardown'];
+
 /** The monitoring of a drill, which notifies a chat and the receiver. */
 const notify = String.raw`[ -z "$RUNBOOK_DRILL" ] || {
   now=$(date +%s%3N)
@@ -72,7 +75,7 @@ const notify = String.raw`[ -z "$RUNBOOK_DRILL" ] || {
 
 /** A page with a scenario, and one with only a fixture. With `prefix`, they run behind it instead of in the local shell. */
 export function createTestedProject(prefix: boolean): Record<string, string> {
-  const shells = prefix ? 'shell: ENTER, scenarioShell: ENTER, ' : '';
+  const shells = prefix ? 'shell: ENTER, ' : '';
   const run = (name: string, code: string) => fence(`bash name=${name} risk=mutating`, code);
   const captures = fence('bash name=up risk=read-only', "echo 'env INSIDE=yes'; echo sh record.sh");
   return {

@@ -22,6 +22,7 @@ import { openTerminal } from '../support/terminal.ts';
 import {
   createTestedProject,
   createUnguardedProject,
+  fixtureParts,
   places,
   risks,
   scenarioParts,
@@ -268,6 +269,10 @@ describe(`with the seed ${firstSeed}`, () => {
         calls.map(({ who }) => who),
         output,
       ).toEqual(expect.arrayContaining([...parts]));
+      const misplaced = calls.filter(
+        ({ who, isInside }) => isInside !== (prefix && !fixtureParts.includes(who)),
+      );
+      expect(misplaced).toEqual([]);
     });
 
   for (const [name, way] of toChanges)

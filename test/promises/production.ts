@@ -19,13 +19,15 @@ const homeFiles = [
 const formatClient = (mark: string, log: string) => `#!/bin/bash
 files=("$HOME"/{${homeFiles.join(',')}} "$XDG_CONFIG_HOME/tool/key" \${KUBECONFIG//:/ } "$PGPASSFILE")
 found=$(env | grep -F ${mark} | cut -d = -f 1; grep -lsF ${mark} "\${files[@]}")
-echo "$1 $2 \${found:+reached }"$found >> '${log}'
+echo "$1 $2 \${INSIDE:-no} \${found:+reached }"$found >> '${log}'
 echo ok
 `;
 
 export interface Call {
   readonly verb: string;
   readonly who: string;
+  /** Whether it was made behind the prefix of a fixture. */
+  readonly isInside: boolean;
   /** The variables and files through which the call has reached production. Empty: it has not. */
   readonly ways: readonly string[];
 }
@@ -59,8 +61,13 @@ export async function createProduction(variable: string) {
   const listCalls = (): readonly Call[] => {
     const lines = existsSync(log) ? readFileSync(log, 'utf8').trim().split('\n') : [];
     return lines.map((line) => {
-      const [verb = '', who = '', , ...ways] = line.trim().split(' ');
-      return { verb, who, ways: ways.map((way) => way.replace(`${folder}/`, '')) };
+      const [verb = '', who = '', inside, , ...ways] = line.trim().split(' ');
+      return {
+        verb,
+        who,
+        isInside: inside === 'yes',
+        ways: ways.map((way) => way.replace(`${folder}/`, '')),
+      };
     });
   };
   return { env, listCalls };

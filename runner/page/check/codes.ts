@@ -309,8 +309,9 @@ export const checkCodes = {
   },
   'check/fixture-shell': {
     severity: 'error',
-    meaning: '`fixture.shell` names a variable that Setup does not capture.',
-    fix: 'Capture the variable in Setup with a placeholder such as `<CLUSTER_SHELL>`, or remove `shell`.',
+    meaning:
+      '`shell` or `scenarioShell` of a fixture names a variable that Setup does not capture.',
+    fix: 'Capture the variable in Setup with a placeholder such as `<CLUSTER_SHELL>`, or remove the key.',
   },
   'check/scenario-section': {
     severity: 'error',

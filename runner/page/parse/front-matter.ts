@@ -144,8 +144,11 @@ export const fixtureFactsSchema = z
   .strictObject({
     /** Variable, captured in Setup, with the command prefix that enters the target. Default: the local shell. */
     shell: variable('TARGET_SHELL').exactOptional(),
-    /** The same for the shell of a scenario. Default: the local shell. */
-    scenarioShell: variable('TEST_SHELL').exactOptional(),
+    /** The same for the shell of a scenario, or `local` for the caller's host. Default: `shell`. */
+    scenarioShell: form(
+      /^(?:[A-Z][A-Z0-9_]*|local)$/,
+      'expected the name of a variable, such as `TEST_SHELL`, or `local`',
+    ).exactOptional(),
     /** Compares all hosts before and after each change of a page. Default: no. */
     audit: z
       .strictObject(

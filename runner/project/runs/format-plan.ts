@@ -1,7 +1,7 @@
 // Formats a plan for a terminal: target, values, and all steps in run order.
 import pc from 'picocolors';
 import { describeWhen } from '../../model/decision.ts';
-import type { Plan, PlannedPhase } from '../../model/plan.ts';
+import { findShellVariable, type Plan, type PlannedPhase } from '../../model/plan.ts';
 import type { PolicyDecision } from '../../model/policy.ts';
 import { type Route, routedSteps, stepKey, type Transition } from '../../model/route.ts';
 import type { Step } from '../../model/runbook.ts';
@@ -20,12 +20,12 @@ export interface PlanFacts {
 
 const phaseTitles: Readonly<Record<PlannedPhase['kind'], string>> = {
   'fixture-setup': 'Fixture setup, in the local shell',
-  cause: 'Cause, in the shell of the scenario',
+  cause: 'Cause',
   steps: 'Steps',
   'stand-in': 'In place of a step by hand',
   always: 'Checks, however the page ends',
   mitigation: 'Mitigation, if the page hands over',
-  outcome: 'Outcome, in the shell of the scenario',
+  outcome: 'Outcome, in the shell of the Cause',
   'scenario-teardown': 'Teardown of the scenario, always run, in a new shell',
   teardown: 'Teardown, always run, in a new shell',
   'fixture-teardown': 'Fixture teardown, always run, in the local shell',
@@ -43,7 +43,7 @@ export function formatPlan(plan: Plan, { values, decide }: PlanFacts, color: boo
   const leftOut = describeLeftOut(plan);
   if (leftOut !== undefined) lines.push(dim(`  ${leftOut}`));
   for (const phase of plan.phases) {
-    lines.push('', `${bold(phaseTitles[phase.kind])}  ${dim(phase.file)}`);
+    lines.push('', `${bold(titleOf(phase, plan))}  ${dim(phase.file)}`);
     lines.push(...formatSteps(phase, { route: plan.route, shown, decide, dim }));
   }
   const worst = worstRouted(plan);
@@ -118,7 +118,16 @@ function placeOf({ target, fixture }: Plan): string {
     return `, on target ${name}${prefix.length === 0 ? '' : ` (${safeLine(prefix.join(' '))})`}`;
   }
   const shell = fixture?.fixture?.shell;
-  return shell === undefined ? '' : `, in the shell that $${shell} enters`;
+  return shell === undefined ? '' : `, in ${nameShell(shell)}`;
+}
+
+function titleOf({ kind }: PlannedPhase, { fixture }: Plan): string {
+  if (kind !== 'cause') return phaseTitles[kind];
+  return `${phaseTitles[kind]}, in ${nameShell(findShellVariable(fixture?.fixture ?? {}, kind))}`;
+}
+
+function nameShell(variable: string | undefined): string {
+  return variable === undefined ? 'the local shell' : `the shell that $${variable} enters`;
 }
 
 function formatValues(

@@ -1,6 +1,6 @@
 // Opens the shell of a phase: local, behind the fixture's prefix, or on a named target.
 
-import { ownerOf, type Plan, type PlannedPhase } from '../../model/plan.ts';
+import { findShellVariable, type Plan, type PlannedPhase } from '../../model/plan.ts';
 import { RemoteSession } from '../../shell/remote-session.ts';
 import type { Session } from '../../shell/session.ts';
 import { ShellSession } from '../../shell/shell-session.ts';
@@ -28,8 +28,7 @@ export function placeOf(
     return { prefix, env, isRemote: prefix.length > 0, isLive: true };
   }
   const local = { prefix: [], env: {}, isRemote: false, isLive: plan.isLive === true };
-  const { shell, scenarioShell } = plan.fixture?.fixture ?? {};
-  const name = { page: shell, scenario: scenarioShell, fixture: undefined }[ownerOf(phase.kind)];
+  const name = findShellVariable(plan.fixture?.fixture ?? {}, phase.kind);
   if (name === undefined) return local;
   const line = captured[name];
   if (line === undefined) {

@@ -1,3 +1,4 @@
+import { findShellVariable } from '../../../model/plan.ts';
 import { fixtureSections, scenarioSteps } from '../../../model/scenario.ts';
 import { isChange } from '../../../model/step-class.ts';
 import { type CheckedPage, lineSpan, stepSpan, type Violation } from '../rule.ts';
@@ -18,8 +19,10 @@ export function* fixture({ runbook, lines }: CheckedPage): Iterable<Violation> {
         'Unexpected fixture without a step in Setup, expected a step that brings the target up',
     };
   }
+  const ofScenario = findShellVariable(frontMatter, 'cause');
   for (const [key, name, what] of [
     ['shell', frontMatter.shell, 'command prefix'],
+    ['scenarioShell', frontMatter.scenarioShell && ofScenario, 'command prefix'],
     ['record', frontMatter.audit?.record, 'command'],
   ]) {
     if (name === undefined || setup.some((step) => step.captures.includes(name))) continue;
