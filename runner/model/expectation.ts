@@ -53,6 +53,8 @@ export interface Placeholder {
   readonly condition?: Condition;
   /** Set for `<$NAME>`: the variable that the output must equal. */
   readonly equals?: Operand;
+  /** It stands for a size in the output of an SQL step, where a `kB` has 1,024 bytes. Absent: no. */
+  readonly isSqlSize?: true;
   /** The original text, including brackets. */
   readonly source: string;
 }
@@ -66,7 +68,10 @@ export type TextLine =
       /** Line of the Markdown file. */
       readonly line: number;
       readonly source: string;
-      /** In a table, what separates its columns. Their padding then does not count. Absent: it is in no table. */
+      /**
+       * In a table, what separates its columns, whose padding then does not count. A table with one column has `borders`.
+       * Absent: it is in no table.
+       */
       readonly columns?: 'borders' | 'blanks';
     };
 
@@ -96,6 +101,8 @@ export type Expectation =
       readonly kind: 'text';
       readonly stream: OutputStream;
       readonly lines: readonly TextLine[];
+      /** Its rows may come in any order. Absent: no. */
+      readonly isUnordered?: true;
       readonly span: SourceSpan;
       readonly source: string;
     }

@@ -1,4 +1,4 @@
-import type { Expectation, JsonPattern, Placeholder } from './expectation.ts';
+import type { Expectation, JsonPattern, Operand, Placeholder } from './expectation.ts';
 
 /** All placeholders of an expectation, in reading order. */
 export function placeholdersOf(expectation: Expectation): readonly Placeholder[] {
@@ -26,4 +26,10 @@ function placeholdersIn(pattern: JsonPattern | { readonly kind: 'rest' }): reado
     default:
       return [];
   }
+}
+
+/** Returns all values with which a placeholder compares the output. */
+export function operandsOf({ equals, condition }: Placeholder): readonly Operand[] {
+  if (condition === undefined) return equals ? [equals] : [];
+  return condition.kind === 'between' ? [condition.low, condition.high] : [condition.operand];
 }

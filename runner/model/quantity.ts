@@ -1,6 +1,7 @@
 // The numeric values of typed text, for comparisons.
 import { addDecimals, type Decimal, multiplyDecimals, parseDecimal } from './decimal.ts';
 import type { ValueType } from './expectation.ts';
+import { isPrintedValue, isPsqlValue, splitPsqlTime } from './psql-values.ts';
 import { endOfToken, readTimestamp } from './value-type.ts';
 
 /** Whether values of this type can be greater or less than others. */
@@ -10,17 +11,20 @@ export function hasOrder(type: ValueType): boolean {
 
 /**
  * The numeric value: numbers as they are, durations and timestamps in milliseconds, sizes in bytes, percentages as the
- * number before the sign. Undefined for types without an order, and for invalid text.
+ * number before the sign. Undefined for types without an order, and for invalid text. `kilo` is the number of bytes in
+ * a `kB`.
  */
-export function quantityOf(type: ValueType, text: string): Decimal | undefined {
-  return quantities[type]?.(text);
+export function quantityOf(type: ValueType, text: string, kilo = 1000n): Decimal | undefined {
+  return quantities[type]?.(text, kilo);
 }
 
-const quantities: Readonly<Partial<Record<ValueType, (text: string) => Decimal | undefined>>> = {
+type ReadQuantity = (text: string, kilo: bigint) => Decimal | undefined;
+
+const quantities: Readonly<Partial<Record<ValueType, ReadQuantity>>> = {
   integer: parseDecimal,
   number: parseDecimal,
-  duration: durationMs,
-  timestamp: epochMs,
+  duration: (text) => (isPsqlValue('duration', text) ? intervalMs(text) : durationMs(text)),
+  timestamp: (text) => (isPsqlValue('timestamp', text) ? psqlEpochMs(text) : epochMs(text)),
   bytes: byteCount,
   percent: (text) => parseDecimal(text.replace(/ ?%$/, '')),
 };
@@ -35,6 +39,14 @@ function epochMs(text: string): Decimal | undefined {
   return addDecimals(seconds, { ...rest, exponent: rest.exponent + 3 });
 }
 
+/** The same for a time as psql prints it. One without a zone is counted as if it were in UTC. */
+function psqlEpochMs(text: string): Decimal | undefined {
+  const { local, offset } = splitPsqlTime(text);
+  const ms = epochMs(`${local}Z`);
+  return ms && addDecimals(ms, multiplyDecimals(clockMs(offset), minusOne));
+}
+
+const minusOne: Decimal = { digits: -1n, exponent: 0 };
 const zero: Decimal = { digits: 0n, exponent: 0 };
 
 const unitMs: Readonly<Record<string, Decimal>> = {
@@ -60,12 +72,32 @@ function durationMs(text: string): Decimal | undefined {
   return total;
 }
 
+/** PostgreSQL compares intervals as if each month had 30 days. */
+const unitDays: Readonly<Record<string, bigint>> = { year: 360n, mon: 30n, day: 1n };
+
+/** `1 day -00:00:01` as 86,399,000. Each part has its own sign. */
+function intervalMs(text: string): Decimal {
+  let days = 0n;
+  for (const [, amount = '', unit = ''] of text.matchAll(/(-?\d+) (year|mon|day)/g))
+    days += BigInt(amount) * (unitDays[unit] ?? 0n);
+  const [clock = ''] = /\S+:\S+/.exec(text) ?? [];
+  return addDecimals({ digits: days * 86_400_000n, exponent: 0 }, clockMs(clock));
+}
+
+/** `-01:30` as -5,400,000, `00:00:01.5` as 1,500, and the empty text as 0. */
+function clockMs(text: string): Decimal {
+  const [hours = '', minutes = '', seconds = '0'] = text.replace(/^[+-]/, '').split(':');
+  const whole = { digits: BigInt(hours) * 3600n + BigInt(minutes) * 60n, exponent: 0 };
+  const total = addDecimals(whole, parseDecimal(seconds) ?? zero);
+  return multiplyDecimals(total, { digits: text.startsWith('-') ? -1n : 1n, exponent: 3 });
+}
+
 /** `1.5 KiB` as 1,536, `20MB` as 20,000,000. */
-function byteCount(text: string): Decimal | undefined {
-  const [, amount = '', unit = ''] = /^([\d.]+) ?([A-Za-z]*)$/.exec(text) ?? [];
+function byteCount(text: string, kilo: bigint): Decimal | undefined {
+  const [, amount = '', unit = ''] = /^(-?[\d.]+) ?([A-Za-z]*)$/.exec(text) ?? [];
   const value = parseDecimal(amount);
-  if (value === undefined || endOfToken('bytes', text, 0) !== text.length) return undefined;
+  if (value === undefined || !isPrintedValue('bytes', text)) return undefined;
   const power = BigInt(Math.max(0, 'BKMGTPE'.indexOf(unit.charAt(0).toUpperCase())));
-  const step = unit.charAt(1) === 'i' ? 1024n : 1000n;
+  const step = unit.charAt(1) === 'i' ? 1024n : kilo;
   return multiplyDecimals(value, { digits: unit === '' ? 1n : step ** power, exponent: 0 });
 }

@@ -1,7 +1,10 @@
 // The borders of the tables that psql, mysql and etcdctl print.
 
-/** Matches a bar between two cells. One without a blank on each side, as in `a || b`, is text. */
-export const cellBorder = /(?<=^|\s)[|│](?=\s|$)/;
+/**
+ * Matches a bar between two cells. One without a blank on each side, as in `a || b`, is text, but psql puts a `+` before it
+ * if the cell goes on in the next line.
+ */
+export const cellBorder = /(?<=^|[\s+])[|│](?=\s|$)/;
 
 /** Returns whether the line is drawn across a table, as `-----+---`, `+--+--+` and `-[ RECORD 1 ]---` are. */
 export function isRule(line: string): boolean {

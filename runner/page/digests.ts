@@ -71,10 +71,10 @@ function describeStep(step: Step): readonly unknown[] {
   return [digestCommand(step), digestChecks(step), step.skipReason !== undefined];
 }
 
-/** Of any plain data, without the places on a page that it names, and without `columns`, which follows from a sample's text. */
+/** Of any plain data, without the places on a page that it names, and without what follows from a step's text. */
 export function digest(value: unknown): string {
   const text = JSON.stringify(value, (name, part) =>
-    name === 'span' || name === 'line' || name === 'columns' ? undefined : part,
+    ['span', 'line', 'columns', 'isSqlSize'].includes(name) ? undefined : part,
   );
   return hash(text).slice(0, 10);
 }

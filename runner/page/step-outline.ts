@@ -23,6 +23,7 @@ const forReaders = new Set([
   'recognised',
   'command',
   'columns',
+  'isSqlSize',
   'outerNames',
   'warning',
 ]);

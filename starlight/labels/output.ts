@@ -13,6 +13,7 @@ export const outputLabels = {
   'condition.is': 'is {{text}}',
   'condition.endsWith': 'ends with {{text}}',
   'condition.has': 'has {{text}}',
+  'condition.hasUnordered': 'has {{text}}, in any order',
   'condition.hasNo': 'has no {{text}}',
   'condition.isLike': 'is like {{text}}',
   'condition.jq': 'passes the jq filters of the exact condition',

@@ -8,6 +8,8 @@ export function expectationCaption(
   expectation: Extract<Expectation, { stream: string }>,
   t = inEnglish,
 ): string {
-  const isEmpty = expectation.kind === 'text' && expectation.lines.length === 0;
-  return t(`expected.${expectation.stream}.${isEmpty ? 'none' : expectation.kind}`);
+  const { kind, stream } = expectation;
+  if (kind !== 'text') return t(`expected.${stream}.${kind}`);
+  if (expectation.lines.length === 0) return t(`expected.${stream}.none`);
+  return t(`expected.${stream}.${expectation.isUnordered ? 'unordered' : kind}`);
 }

@@ -28,20 +28,8 @@ function clauseOf(
 ): string {
   const t = useHtmlLabels(outputLabels, wording);
   switch (expectation.kind) {
-    case 'text': {
-      const lines = expectation.lines.flatMap((line) =>
-        line.kind === 'pieces' && !['', '<any>'].includes(line.source.trim())
-          ? code(sampleLine(line.pieces, wording))
-          : [],
-      );
-      const [text] = lines;
-      if (text === undefined)
-        return t(expectation.lines.length === 0 ? 'condition.empty' : 'condition.anything');
-      const [first, last] = [expectation.lines[0]?.kind, expectation.lines.at(-1)?.kind];
-      if (lines.length > 1 || last === 'any-lines')
-        return t('condition.has', { text: some(lines, 'lines', wording) });
-      return t(first === 'any-lines' ? 'condition.endsWith' : 'condition.is', { text });
-    }
+    case 'text':
+      return clauseOfText(expectation, wording);
     case 'absent': {
       const lines = expectation.lines.map(({ pieces }) => code(sampleLine(pieces, wording)));
       return t('condition.hasNo', { text: inList(lines, wording, 'disjunction') });
@@ -59,6 +47,27 @@ function clauseOf(
     case 'regex':
       return t(`condition.${expectation.kind}`);
   }
+}
+
+function clauseOfText(
+  expectation: Extract<Step['expectations'][number], { kind: 'text' }>,
+  wording: Wording,
+): string {
+  const t = useHtmlLabels(outputLabels, wording);
+  const lines = expectation.lines.flatMap((line) =>
+    line.kind === 'pieces' && !['', '<any>'].includes(line.source.trim())
+      ? code(sampleLine(line.pieces, wording))
+      : [],
+  );
+  const [text] = lines;
+  if (text === undefined)
+    return t(expectation.lines.length === 0 ? 'condition.empty' : 'condition.anything');
+  if (expectation.isUnordered)
+    return t('condition.hasUnordered', { text: some(lines, 'lines', wording) });
+  const [first, last] = [expectation.lines[0]?.kind, expectation.lines.at(-1)?.kind];
+  if (lines.length > 1 || last === 'any-lines')
+    return t('condition.has', { text: some(lines, 'lines', wording) });
+  return t(first === 'any-lines' ? 'condition.endsWith' : 'condition.is', { text });
 }
 
 function some(all: readonly string[], noun: 'lines' | 'fields', wording: Wording): string {

@@ -138,9 +138,10 @@ function expectationLines(expectation: Expectation, colors: Colors): string[] {
   const lines = source.split('\n').map((line) => `    ${escapeControls(line)}`.trimEnd());
   const shown = lines.length > longestSample ? lines.slice(0, longestSample - 1) : lines;
   const rest = lines.length - shown.length;
+  const order = kind === 'text' && expectation.isUnordered ? ', in any order' : '';
   return [
     '',
-    colors.dim(`  ${titles[kind]}${where}`),
+    colors.dim(`  ${titles[kind]}${where}${order}`),
     ...shown.map(colors.dim),
     ...(rest > 0 ? [colors.dim(`    … ${rest} more lines, on line ${expectation.span.line}`)] : []),
   ];

@@ -1,5 +1,8 @@
 // Checks whether an expected line occurs anywhere inside a line of output.
 import type { Placeholder } from '../../model/expectation.ts';
+import { operandsOf } from '../../model/placeholders.ts';
+import { isPsqlValue } from '../../model/psql-values.ts';
+import { isOfType } from '../../model/value-type.ts';
 import {
   findEnds,
   fixedEnd,
@@ -10,13 +13,7 @@ import {
   type PiecesLine,
   toPieces,
 } from './line-shape.ts';
-import {
-  conditionOperands,
-  rejectValue,
-  resolveOperand,
-  unset,
-  type Variables,
-} from './placeholder.ts';
+import { rejectValue, resolveOperand, unset, type Variables } from './placeholder.ts';
 import { markNumbers } from './written-numbers.ts';
 
 type Captured = readonly (readonly [name: string, value: string])[];
@@ -61,7 +58,7 @@ export function* findAllInLine(
   const next = ends.map(nextOnes);
   for (let at = next[0]?.[0] ?? -1; at >= 0; at = next[0]?.[at + 1] ?? -1) {
     if (!canBegin(pieces[0], line, at)) continue;
-    const held = holdsAt(pieces, line, at, next, variables);
+    const held = holdsAt(pieces, line, at, { ends, next }, variables);
     if (held === undefined) continue;
     if (isInside(at) || isInside(held.end) || held.joints.some((joint) => numbers[joint] === 1))
       continue;
@@ -79,11 +76,9 @@ function isInsideWord(line: string, at: number): boolean {
 function findUnset({ pieces }: PiecesLine, variables: Variables): string | undefined {
   for (const piece of pieces) {
     if (typeof piece === 'string') continue;
-    const operands = [
-      ...(piece.equals ? [piece.equals] : []),
-      ...(piece.condition ? conditionOperands(piece.condition) : []),
-    ];
-    const missing = operands.find((operand) => resolveOperand(operand, variables) === undefined);
+    const missing = operandsOf(piece).find(
+      (operand) => resolveOperand(operand, variables) === undefined,
+    );
     if (missing !== undefined) return unset(missing, piece.source);
   }
   return undefined;
@@ -110,7 +105,7 @@ function holdsAt(
   pieces: readonly Piece[],
   line: string,
   at: number,
-  next: readonly Int32Array[],
+  { ends, next }: { readonly ends: readonly Uint8Array[]; readonly next: readonly Int32Array[] },
   variables: Variables,
 ):
   | { readonly end: number; readonly captured: Captured; readonly joints: readonly number[] }
@@ -124,8 +119,8 @@ function holdsAt(
       ? isLast
         ? endOfFree(piece.placeholder, line, from)
         : (next[index + 1]?.[from + 1] ?? -1)
-      : (fixedEnd(piece, line, from) ?? -1);
-    if (end < 0) return undefined;
+      : (fixedEnd(piece, line, from, ends[index + 1]) ?? -1);
+    if (end < 0 || isStray(pieces, index, line, [from, end])) return undefined;
     const [{ placeholder }, text] = [piece, line.slice(from, end)];
     if (placeholder && rejectValue(placeholder, text, variables) !== undefined) return undefined;
     if (placeholder?.capture !== undefined) captured.push([placeholder.capture, text]);
@@ -133,6 +128,29 @@ function holdsAt(
     from = end;
   }
   return { end: from, captured, joints };
+}
+
+/** Matches the `(3 rows)` below a table of psql, whose number is no size. */
+const rowCount = /^\(\d+ rows?\)$/;
+
+/**
+ * Returns whether a value may be something else, as `10:42:52` in a line of a log is no duration. One in psql's form counts
+ * only if it fills a cell, or if words of the page stand beside it.
+ */
+function isStray(
+  pieces: readonly Piece[],
+  index: number,
+  line: string,
+  [from, end]: readonly [number, number],
+): boolean {
+  const { placeholder, value } = pieces[index] ?? {};
+  if (placeholder === undefined || value !== undefined) return false;
+  if (placeholder.type === 'bytes' && rowCount.test(line)) return true;
+  const text = line.slice(from, end);
+  if (isOfType(placeholder.type, text) || !isPsqlValue(placeholder.type, text)) return false;
+  if ([pieces[index - 1], pieces[index + 1]].some((piece) => piece?.value?.trim())) return false;
+  const edges = [line.slice(0, from).trimEnd().slice(-1), line.slice(end).trimStart().charAt(0)];
+  return !edges.every((edge) => ['', '|', '│'].includes(edge));
 }
 
 function endOfFree(placeholder: Placeholder | undefined, line: string, from: number): number {

@@ -7,20 +7,29 @@ import {
   multiplyDecimals,
   parseDecimal,
 } from '../../model/decimal.ts';
-import type { Condition, ValueType } from '../../model/expectation.ts';
+import type { Condition, Placeholder, ValueType } from '../../model/expectation.ts';
+import { isPsqlValue } from '../../model/psql-values.ts';
 import { quantityOf } from '../../model/quantity.ts';
 
 /** `operands` are resolved. If a value or an operand has no numeric value, only `other than` can hold. */
 export function holds(
   condition: Condition,
-  type: ValueType,
+  { type, isSqlSize }: Placeholder,
   text: string,
   operands: readonly string[],
 ): boolean {
-  const value = quantityOf(type, text);
+  // The limit is read in the same units as the value, so that `16 MB` is always `at most 16MB`.
+  const kilo = isSqlSize && isPsqlValue(type, text) ? 1024n : 1000n;
+  const value = quantityOf(type, text, kilo);
+  if (value !== undefined) return holdsFor(condition, type, value, operands, kilo);
   // Text has no order, so only the spelling is compared.
-  if (value === undefined) return condition.kind === 'other-than' && text !== operands[0];
-  return holdsFor(condition, type, value, operands);
+  return condition.kind === 'other-than' && spell(type, text) !== spell(type, operands[0] ?? '');
+}
+
+/** psql's `t` is the same as `true`. */
+function spell(type: ValueType, text: string): string {
+  if (type !== 'boolean' || !isPsqlValue(type, text)) return text;
+  return text === 't' ? 'true' : 'false';
 }
 
 /** The same for an already parsed value. */
@@ -29,8 +38,9 @@ export function holdsFor(
   type: ValueType,
   value: Decimal,
   operands: readonly string[],
+  kilo?: bigint,
 ): boolean {
-  const [first, second] = operands.map((operand) => quantityOf(type, operand));
+  const [first, second] = operands.map((operand) => quantityOf(type, operand, kilo));
   if (first === undefined) return condition.kind === 'other-than';
   const order = compareDecimals(value, first);
   switch (condition.kind) {
@@ -47,7 +57,7 @@ export function holdsFor(
     case 'other-than':
       return order !== 0;
     case 'near': {
-      const allowed = toleranceOf(condition.tolerance, type, first);
+      const allowed = toleranceOf(condition.tolerance, type, first, kilo);
       return allowed !== undefined && compareDecimals(distance(value, first), allowed) <= 0;
     }
   }
@@ -56,11 +66,16 @@ export function holdsFor(
 type Tolerance = Extract<Condition, { kind: 'near' }>['tolerance'];
 
 /** Any percentage of zero is zero. */
-function toleranceOf({ kind, text }: Tolerance, type: ValueType, of: Decimal): Decimal | undefined {
+function toleranceOf(
+  { kind, text }: Tolerance,
+  type: ValueType,
+  of: Decimal,
+  kilo?: bigint,
+): Decimal | undefined {
   if (kind === 'relative') {
     const share = parseDecimal(text.replace('%', ''));
     return share && multiplyDecimals(magnitude(of), { ...share, exponent: share.exponent - 2 });
   }
   // The difference of two timestamps is a duration; other types have differences of their own type.
-  return quantityOf(type === 'timestamp' ? 'duration' : type, text);
+  return quantityOf(type === 'timestamp' ? 'duration' : type, text, kilo);
 }

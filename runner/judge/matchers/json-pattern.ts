@@ -1,7 +1,7 @@
 // Matches a JSON value against an expected pattern: objects are subsets, arrays match in order and length.
 import { compareDecimals, isWholeDecimal, parseDecimal } from '../../model/decimal.ts';
 import type { JsonPattern, Placeholder } from '../../model/expectation.ts';
-import { isOfType } from '../../model/value-type.ts';
+import { isPrintedValue } from '../../model/psql-values.ts';
 import { quoteValue, tellApart } from '../printable.ts';
 import { formatPath, type JsonPath } from './json-path.ts';
 import { isArray, JsonNumber, type JsonValue, toJson, toText } from './json-value.ts';
@@ -102,7 +102,7 @@ function hasType({ type }: Placeholder, value: JsonValue): boolean {
         : typeof value === 'string';
     case 'bytes':
       // A number without a unit is a number of bytes, like in text.
-      return isOfType('bytes', toText(value));
+      return isPrintedValue('bytes', toText(value));
     default:
       return (
         typeof value === 'string' && rejectValue({ type, source: '' }, value, {}) === undefined

@@ -1,5 +1,6 @@
 // Determines which parts of an output line each piece of an expected line could match, by type alone.
 import type { Placeholder, TextLine, ValueType } from '../../model/expectation.ts';
+import { endOfPsqlValue } from '../../model/psql-values.ts';
 import { endOfToken, type FixedType } from '../../model/value-type.ts';
 import { resolveOperand, type Variables } from './placeholder.ts';
 
@@ -63,13 +64,28 @@ function fillFree(here: Uint8Array, after: Uint8Array, line: string, isWord: boo
 
 function fillFixed(here: Uint8Array, after: Uint8Array, line: string, piece: Piece): void {
   for (let at = line.length; at >= 0; at -= 1) {
-    const end = fixedEnd(piece, line, at);
-    if (end !== undefined && after[end] === 1) here[at] = 1;
+    if (fixedEnd(piece, line, at, after) !== undefined) here[at] = 1;
   }
 }
 
-/** End of a piece whose length is determined by its own characters. */
-export function fixedEnd(piece: Piece, line: string, from: number): number | undefined {
+/**
+ * Returns the end of a piece whose length is determined by its own characters, if `after` marks that the next piece can
+ * begin there. A value is read in its usual form first, so that `<bytes> bytes` leaves the word to the page.
+ */
+export function fixedEnd(
+  piece: Piece,
+  line: string,
+  from: number,
+  after: Uint8Array | undefined,
+): number | undefined {
+  const usual = usualEnd(piece, line, from);
+  if (usual !== undefined && after?.[usual] === 1) return usual;
+  if (piece.value !== undefined || piece.placeholder === undefined) return undefined;
+  const end = endOfPsqlValue(piece.placeholder.type, line, from);
+  return end !== undefined && after?.[end] === 1 ? end : undefined;
+}
+
+function usualEnd(piece: Piece, line: string, from: number): number | undefined {
   if (piece.isPadding) return endOfPadding(line, from);
   if (piece.value !== undefined) {
     return line.startsWith(piece.value, from) ? from + piece.value.length : undefined;
@@ -91,12 +107,15 @@ function endOfPadding(line: string, from: number): number | undefined {
   return end > from ? end : undefined;
 }
 
-/** Returns the pieces of a table's row, in which any number of blanks stands for any other. */
-export function withPadding(pieces: readonly Piece[]): readonly Piece[] {
+/** Returns the pieces of a table's row, in which any number of blanks may stand where `padding` matches. */
+export function withPadding(pieces: readonly Piece[], padding: RegExp): readonly Piece[] {
   return pieces.flatMap((piece): readonly Piece[] => {
     if (piece.placeholder !== undefined) return [piece];
-    const parts = piece.value?.match(/\s+|\S+/g) ?? [];
-    return parts.map((value) => (value.trim() === '' ? { value: '', isPadding: true } : { value }));
+    const parts = (piece.value ?? '').split(padding);
+    return parts.flatMap((value, at) => [
+      ...(at > 0 ? [{ value: '', isPadding: true } as const] : []),
+      ...(value === '' ? [] : [{ value }]),
+    ]);
   });
 }
 

@@ -5,6 +5,7 @@ import { cellBorder, isRule, shortenRule } from '../../model/table.ts';
 import {
   findEnds,
   fixedEnd,
+  isFree,
   type Piece,
   type PiecesLine,
   toPieces,
@@ -58,19 +59,42 @@ interface Extent {
 
 type Cell = readonly (string | Placeholder)[];
 
+/** Matches the blanks on either side of a bar. */
+const paddingAtBars = /\s+(?=\+?[|│])|(?<=[|│])\s+/;
+
+/** Matches all blanks but those in a quoted text, such as `"a  b.txt"`. */
+const paddingBetweenWords = /(?<!\s"[^\s"][^"]*)\s+|\s+(?![^"]*")/;
+
 /** Compares cell by cell. If a value has a bar of its own, the cells cannot be told apart, and the row is one cell. */
 function readRow(
-  { pieces, columns }: PiecesLine,
+  { pieces, columns, source }: PiecesLine,
   line: string,
   variables: Variables,
 ): readonly Extent[] | undefined {
+  if (columns === 'blanks' && hasMovedFlag(source, line)) return undefined;
   const cells = splitCells(pieces);
   const texts = line.split(cellBorder);
-  // Without borders, only the sample's own blanks show where an empty cell is.
-  if (columns === 'blanks' || cells.length !== texts.length)
-    return readCell(pieces, line, variables) ?? readExtents(toPieces({ pieces }, variables), line);
-  const extents = cells.map((cell, at) => readCell(cell, texts[at] ?? '', variables));
+  if (columns === 'blanks' || cells.length !== texts.length) {
+    const padding = columns === 'blanks' ? paddingBetweenWords : paddingAtBars;
+    // Without borders, only the sample's own blanks show where an empty cell is.
+    return (
+      readCell(pieces, line, variables, padding) ??
+      readExtents(toPieces({ pieces }, variables), line)
+    );
+  }
+  const extents = cells.map((cell, at) =>
+    readCell(...dropLineBreak(cell, texts[at] ?? ''), variables),
+  );
   return extents.every((each) => each !== undefined) ? extents.flat() : undefined;
+}
+
+/** Matches a first column that has one character other than a digit, as `M  ` and ` M ` of `git status --short`. */
+const flagColumn = /^\s*[^\s\d]\s+/;
+
+/** Padding makes a column wider. A flag that moves within a column of the same width says something else. */
+function hasMovedFlag(source: string, line: string): boolean {
+  const [expected, actual] = [source, line].map((text) => flagColumn.exec(text)?.[0]);
+  return expected?.length === actual?.length && expected !== actual;
 }
 
 function splitCells(pieces: Cell): readonly Cell[] {
@@ -83,11 +107,25 @@ function splitCells(pieces: Cell): readonly Cell[] {
   return cells;
 }
 
-function readCell(cell: Cell, text: string, variables: Variables): readonly Extent[] | undefined {
+/** psql ends a cell that goes on in the next line with a `+`, and puts the padding before that. */
+function dropLineBreak(cell: Cell, text: string): readonly [Cell, string] {
+  const last = cell.at(-1);
+  if (typeof last !== 'string' || !last.endsWith('+') || !text.endsWith('+')) return [cell, text];
+  return [cell.with(-1, last.slice(0, -1)), text.slice(0, -1)];
+}
+
+/** Ignores the blanks at both ends, and the number of those that `padding` matches. */
+function readCell(
+  cell: Cell,
+  text: string,
+  variables: Variables,
+  padding?: RegExp,
+): readonly Extent[] | undefined {
   const pieces = cell
     .map((piece, at) => (at === 0 && typeof piece === 'string' ? piece.trimStart() : piece))
     .filter((piece) => piece !== '');
-  const padded = withPadding(toPieces({ pieces }, variables));
+  const exact = toPieces({ pieces }, variables);
+  const padded = padding ? withPadding(exact, padding) : exact;
   // A null is printed as an empty cell.
   if (text.trim() === '' && padded.length === 1 && padded[0]?.placeholder?.source === '<any>')
     return [];
@@ -101,7 +139,9 @@ function readExtents(pieces: readonly Piece[], line: string): readonly Extent[] 
   const extents: Extent[] = [];
   let from = 0;
   for (const [index, piece] of pieces.entries()) {
-    const end = fixedEnd(piece, line, from) ?? canEnd[index + 1]?.indexOf(1, from + 1) ?? -1;
+    const after = canEnd[index + 1];
+    const end =
+      (isFree(piece) ? after?.indexOf(1, from + 1) : fixedEnd(piece, line, from, after)) ?? -1;
     const { placeholder } = piece;
     if (placeholder) extents.push({ placeholder, text: line.slice(from, end) });
     from = end;

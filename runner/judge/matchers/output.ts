@@ -8,6 +8,7 @@ import type { MatchResult } from './match-result.ts';
 import type { Variables } from './placeholder.ts';
 import { matchRegex, type TestRegex } from './regex.ts';
 import { matchText } from './text.ts';
+import { matchUnordered } from './unordered.ts';
 
 /** A run and a browser each have their own way to execute jq and regular expressions. */
 export interface Engines {
@@ -25,7 +26,7 @@ export function matchOutput(
 ): MatchResult {
   switch (expectation.kind) {
     case 'text':
-      return matchText(expectation, output, variables);
+      return (expectation.isUnordered ? matchUnordered : matchText)(expectation, output, variables);
     case 'json':
       return matchJson(expectation, output, variables);
     case 'absent':

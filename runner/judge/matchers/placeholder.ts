@@ -1,6 +1,6 @@
 // Checks one value against a placeholder: type, condition, and equality with a captured variable.
 import type { Condition, Operand, Placeholder } from '../../model/expectation.ts';
-import { isOfType } from '../../model/value-type.ts';
+import { isPrintedValue, isPsqlValue, splitPsqlTime } from '../../model/psql-values.ts';
 import { quoteValue } from '../printable.ts';
 import { holds } from './holds.ts';
 
@@ -13,7 +13,7 @@ export function rejectValue(
   text: string,
   variables: Variables,
 ): string | undefined {
-  if (!isOfType(placeholder.type, text)) return unexpected(text, placeholder.source);
+  if (!isPrintedValue(placeholder.type, text)) return unexpected(text, placeholder.source);
   return rejectByCondition(placeholder, text, variables);
 }
 
@@ -60,10 +60,16 @@ function rejectCondition(
     if (value === undefined) return unset(operand, placeholder.source);
     values.push(value);
   }
-  if (holds(condition, placeholder.type, text, values)) return undefined;
+  if (placeholder.type === 'timestamp' && values.some((value) => hasZone(value) !== hasZone(text)))
+    return `${unexpected(text, placeholder.source)}: a time without a zone cannot be compared with one that has a zone`;
+  if (holds(condition, placeholder, text, values)) return undefined;
   const isVariable = operands.some((operand) => operand.kind === 'variable');
   const known = isVariable ? ` (${values.map((value) => quoteValue(value)).join(' and ')})` : '';
   return `${unexpected(text, placeholder.source)}${known}`;
+}
+
+function hasZone(time: string): boolean {
+  return !isPsqlValue('timestamp', time) || splitPsqlTime(time).offset !== '';
 }
 
 function unexpected(text: string, source: string): string {

@@ -1,5 +1,6 @@
 // Parses the condition of a placeholder: `below 0.20`, `between 3 and 5`, `other than node-1`.
 import type { Condition, Operand, ValueType } from '../../model/expectation.ts';
+import { isPrintedValue } from '../../model/psql-values.ts';
 import { hasOrder } from '../../model/quantity.ts';
 import { isOfType } from '../../model/value-type.ts';
 
@@ -96,7 +97,7 @@ function readNear(text: string, rest: string, start: number, type: ValueType): R
 function toleranceKind(text: string, type: ValueType): 'absolute' | 'relative' | undefined {
   if (/^[-+]/.test(text)) return undefined;
   if (type !== 'percent' && type !== 'timestamp' && isOfType('percent', text)) return 'relative';
-  return isOfType(type === 'timestamp' ? 'duration' : type, text) ? 'absolute' : undefined;
+  return isPrintedValue(type === 'timestamp' ? 'duration' : type, text) ? 'absolute' : undefined;
 }
 
 const tolerances: Readonly<Partial<Record<ValueType, string>>> = {
@@ -126,7 +127,7 @@ function fits(text: string, type: ValueType): boolean {
   if (text.startsWith('$')) return /^\$[A-Z][A-Z0-9_]*$/.test(text);
   // A page may contain `.5`, although output never does.
   if (type === 'number') return /^[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d{1,3})?$/.test(text);
-  return isOfType(type, text);
+  return isPrintedValue(type, text);
 }
 
 /** An example value for messages. `high` returns a second, greater one. */

@@ -10,6 +10,7 @@ import { readInfoWords } from './info-string.ts';
 import { readJsonPattern } from './json-pattern.ts';
 import type { ReadContext } from './read-context.ts';
 import { readTextPattern } from './text-pattern.ts';
+import { readUnorderedLines } from './unordered-lines.ts';
 
 /** Reports misspelt forms of `expect`, because the block would be ignored otherwise. */
 export function classifyFence(fence: Fence, report: Report): 'expectation' | 'misspelt' | 'other' {
@@ -27,12 +28,12 @@ export function classifyFence(fence: Fence, report: Report): 'expectation' | 'mi
   const near = words.find((word) => {
     const [name = '', value] = word.split(/[=:]/);
     if (name === 'expect' || closestWord(name, ['expect']) !== undefined) return true;
-    return isOutput && value === undefined && (name === 'absent' || name === 'stderr');
+    return isOutput && value === undefined && modifiers.includes(name);
   });
   // Other words may be meant for the site generator.
   if (near === undefined) return 'other';
   const column = fence.infoColumn + fence.info.indexOf(near);
-  const isWithout = near === 'absent' || near === 'stderr';
+  const isWithout = modifiers.includes(near);
   report(
     'parse/unknown-attribute',
     { line: fence.line, column, endLine: fence.line, endColumn: column + near.length },
@@ -46,7 +47,7 @@ export function classifyFence(fence: Fence, report: Report): 'expectation' | 'mi
 
 /** Suggests `expect stderr` for `expect=stderr`, and `expect` for other misspellings. */
 function meant(near: string): string {
-  const [, stream] = /^\w+[=:](absent|stderr)$/.exec(near) ?? [];
+  const [, stream] = /^\w+[=:](absent|stderr|unordered)$/.exec(near) ?? [];
   return stream === undefined ? 'did you mean `expect`?' : `did you mean \`expect ${stream}\`?`;
 }
 
@@ -56,12 +57,13 @@ type BlockExpectation = Exclude<Expectation, { kind: 'exit-code' | 'duration' }>
 export function readExpectation(fence: Fence, context: ReadContext): BlockExpectation {
   const { report, noteCapture } = context;
   const kind = languages.get(fence.language.toLowerCase());
-  const { isAbsent, stream } = readWords(fence, kind, report);
+  const { isAbsent, isUnordered, stream } = readWords(fence, kind, report);
   const block = { stream, span: fence.span, source: fence.content.join('\n') };
   switch (kind) {
     case 'text':
-      return isAbsent
-        ? { kind: 'absent', ...block, lines: readAbsentLines(fence, report) }
+      if (isAbsent) return { kind: 'absent', ...block, lines: readAbsentLines(fence, report) };
+      return isUnordered
+        ? { kind, ...block, lines: readUnorderedLines(fence, context), isUnordered }
         : { kind, ...block, lines: readTextPattern(fence, report, noteCapture) };
     case 'json':
       return {
@@ -102,7 +104,7 @@ function readWords(
   fence: Fence,
   kind: Language | undefined,
   report: Report,
-): { readonly isAbsent: boolean; readonly stream: OutputStream } {
+): { readonly isAbsent: boolean; readonly isUnordered: boolean; readonly stream: OutputStream } {
   const seen = new Set<string>();
   for (const { name, value, nameSpan } of readInfoWords(fence, report)) {
     if (value === undefined && seen.has(name)) {
@@ -111,26 +113,39 @@ function readWords(
         nameSpan,
         `Unexpected second \`${name}\`, expected the word once`,
       );
-    } else if (value === undefined && expectationWords.includes(name)) {
+    } else if (value === undefined && (name === 'expect' || modifiers.includes(name))) {
       seen.add(name);
-      if (name !== 'absent' || kind === 'text') continue;
+      if (name === 'expect' || name === 'stderr' || kind === 'text') continue;
       report(
         'parse/attribute-conflict',
         nameSpan,
-        `Unexpected \`absent\` on \`${fence.language}\`, expected it on \`text\``,
+        `Unexpected \`${name}\` on \`${fence.language}\`, expected it on \`text\``,
         kind === 'jq' ? 'express this in the filter itself, such as `.errors == []`' : undefined,
       );
     } else {
-      const near = closestWord(name, ['absent', 'stderr']);
+      const near = closestWord(name, modifiers);
       report(
         'parse/unknown-attribute',
         nameSpan,
-        `Unexpected \`${name}\` on an expectation, expected only the words \`expect\`, \`absent\` and \`stderr\``,
+        `Unexpected \`${name}\` on an expectation, expected only the words \`expect\`, \`absent\`, \`unordered\` and \`stderr\``,
         near === undefined ? 'put attributes on the step above' : `did you mean \`${near}\`?`,
       );
     }
   }
-  return { isAbsent: seen.has('absent'), stream: seen.has('stderr') ? 'stderr' : 'stdout' };
+  if (seen.has('absent') && seen.has('unordered')) {
+    report(
+      'parse/attribute-conflict',
+      fence.languageSpan,
+      'Unexpected `unordered` beside `absent`, expected one of them',
+      'the lines of an `absent` block have no order anyway',
+    );
+  }
+  return {
+    isAbsent: seen.has('absent'),
+    isUnordered: seen.has('unordered'),
+    stream: seen.has('stderr') ? 'stderr' : 'stdout',
+  };
 }
 
-const expectationWords: readonly string[] = ['expect', 'absent', 'stderr'];
+/** The words that may stand beside `expect`. */
+const modifiers: readonly string[] = ['absent', 'unordered', 'stderr'];

@@ -14,6 +14,7 @@ import { reportUnreadWord } from './near-misses.ts';
 import type { PlacedCapture, PlacedStep } from './placed-step.ts';
 import { attachDecision, reportPlaces } from './places.ts';
 import { spanInLine } from './source-text.ts';
+import { markSqlSizes } from './sql-sizes.ts';
 import { type Block, isMarkedFence, isUndoFence, kindOf, withoutMark } from './step-block.ts';
 import {
   isSameKind,
@@ -115,6 +116,7 @@ export class StepReader {
     reportPlaces(this.#placed, this.#options.isRunbook, this.#report);
     settleUndoRows(this.#placed, this.#options.isRunbook, this.#report);
     reportCaptures(this.#placed, parameters, this.#report);
+    for (const { step } of this.#placed) markSqlSizes(step);
   }
 
   /** Returns whether the fence is an expectation. */

@@ -15,17 +15,28 @@ export function markTables(lines: readonly TextLine[]): readonly TextLine[] {
     if (line.kind !== 'pieces') return line;
     const { source } = line;
     ofTable = source === '' ? undefined : (ofTable ?? findTable(texts, index));
-    const columns = cellBorder.test(source) ? 'borders' : (ofTable ?? findPadding(source));
+    const columns = findColumns(source, ofTable);
     return columns === undefined ? line : { ...line, columns };
   });
 }
 
-/** Says which kind of table begins at this line, if one does. */
+function findColumns(line: string, ofTable: Columns): Columns {
+  if (cellBorder.test(line)) return 'borders';
+  // psql indents each row, so this is another kind of table below an underlined title.
+  if (ofTable === 'borders' && !line.startsWith(' ')) return 'blanks';
+  return ofTable ?? findPadding(line);
+}
+
+/**
+ * Says what separates the cells of rows without a bar, if a table begins at this line. psql's table of one column has an
+ * indented heading above an unbroken rule, and each of its rows is one cell.
+ */
 function findTable(texts: readonly (string | undefined)[], index: number): Columns {
   const [line = '', below = ''] = [texts[index], texts[index + 1]];
   // Three dashes also separate documents of YAML, in which indentation matters.
-  if ([line, below].some((text) => isRule(text) && text !== '---')) return 'borders';
   if (below === '---' && /^ \S$/.test(line)) return 'borders';
+  if (/^-{4,}$/.test(below) && /^ +\S/.test(line) && !padding.test(line)) return 'borders';
+  if ([line, below].some((text) => isRule(text) && text !== '---')) return 'blanks';
   return texts[index - 1] ? undefined : findPadding(line);
 }
 

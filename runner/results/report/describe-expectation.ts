@@ -28,7 +28,7 @@ function describeBlock(
     case 'text':
       return expectation.lines.length === 0
         ? 'no output'
-        : `${count(expectation.lines.length, 'line')} of text`;
+        : `${count(expectation.lines.length, 'line')} of text${expectation.isUnordered ? ' in any order' : ''}`;
     case 'absent':
       return `${count(expectation.lines.length, 'line')} absent`;
     case 'regex':

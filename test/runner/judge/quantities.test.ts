@@ -30,9 +30,9 @@ describe('bytes', () => {
   });
 
   test('have no unit that is a letter alone: some tools mean 1,000 by it and some 1,024', () => {
-    expect(
-      accepted('<bytes>', '12K', '12k', '1.5G', '3m', '1024 bytes', '-5', '1,024', 'x', '5  MB'),
-    ).toEqual([]);
+    expect(accepted('<bytes>', '12K', '12k', '1.5G', '3m', '-5', '1,024', 'x', '5  MB')).toEqual(
+      [],
+    );
   });
 
   test('are compared in bytes', () => {
@@ -143,6 +143,41 @@ describe('timestamps', () => {
 
   test('name a day that there is', () => {
     expect(accepts('<timestamp>', '2026-13-05T12:00:00Z')).toBe(false);
+  });
+});
+
+describe("psql's forms", () => {
+  const takesRow = (condition: string, line: string): boolean =>
+    judgeBlocks(
+      `| If it shows | Then |\n| --- | --- |\n| \`${condition}\` | Done |\n| anything else | Stop |\n`,
+      line,
+    ).row === 0;
+
+  test.for([
+    ['<duration above 5m>', ' db-a | 00:06:00', true],
+    ['lag <duration above 5m>', 'the lag 00:06:00 grows', true],
+    ['<duration above 5m>', '10:42:52 the lag is 3s', false],
+    ['<duration below 5m> behind', '1 day 00:03:00 behind', false],
+    ['<duration> ago', '2027-01-08 10:42:52 ago', false],
+    ['<boolean>', 'rm -f x, or f y', false],
+  ] as const)('a row for %j takes %j: %s', ([condition, line, isTaken]) => {
+    expect(takesRow(condition, line)).toBe(isTaken);
+  });
+
+  test('of a boolean mean the same as the words', () => {
+    expect(accepted('<boolean other than true>', 't', 'f', 'true', 'false')).toEqual([
+      'f',
+      'false',
+    ]);
+  });
+
+  test('of a time without a zone are not compared with a time that has one', () => {
+    const times = ['2026-01-06 12:00:00', '2026-01-06 12:00:00+00'];
+    expect(accepted('<timestamp above 2026-01-05T12:00:00Z>', ...times)).toEqual(times.slice(1));
+  });
+
+  test('of a size leave their unit to a page that spells it out', () => {
+    expect(accepts('<bytes below 1MB> bytes free', '8192 bytes free')).toBe(true);
   });
 });
 

@@ -55,6 +55,7 @@ describe('the caption of an expectation', () => {
     ['text expect', undefined, 'No output'],
     ['text expect stderr', 'a', 'Standard error'],
     ['text expect stderr', undefined, 'Nothing on standard error'],
+    ['text expect unordered', 'a', 'Expected output (rows in any order)'],
     ['text expect absent', 'a', 'Must not appear'],
     ['text expect absent stderr', 'a', 'Must not appear on standard error'],
     ['json expect', '{}', 'Expected output (JSON; objects may contain more)'],

@@ -4,6 +4,7 @@ import { comparePattern } from '../../../judge/matchers/json-pattern.ts';
 import { parseJson } from '../../../judge/matchers/json-value.ts';
 import { matchLine } from '../../../judge/matchers/match-line.ts';
 import { outputLines } from '../../../judge/matchers/output-lines.ts';
+import { pairRows } from '../../../judge/matchers/pair-rows.ts';
 import { rejectValue } from '../../../judge/matchers/placeholder.ts';
 import { decode } from '../../../judge/printable.ts';
 import { parseJsonSource } from '../../../page/parse/json-source.ts';
@@ -27,6 +28,7 @@ export function createUpdateTools(path: string): UpdateTools {
       return pieces.map((piece) => (piece.kind === 'literal' ? piece.text : '')).join('') === text;
     },
     matchLine,
+    pairRows,
     rejectValue,
     parseJsonSource,
     compareJson: (pattern, json, variables) => {

@@ -1,7 +1,7 @@
 // Updates one line of a sample: keeps the author's placeholders and changes the text around them.
 
 import type { Placeholder } from '../../../../model/expectation.ts';
-import { isOfType } from '../../../../model/value-type.ts';
+import { isPrintedValue } from '../../../../model/psql-values.ts';
 import { isAssertion } from './assertion.ts';
 import { escapeLineStart, type LiteralContext, lineLiteral, literal } from './literal.ts';
 import { splitTokens, weigh } from './tokens.ts';
@@ -136,7 +136,7 @@ function* reaches(
     const to = at.offsets[at.column + length];
     if (to === undefined) return;
     const text = at.line.slice(from, to);
-    if (!isOfType(placeholder.type, text)) continue;
+    if (!isPrintedValue(placeholder.type, text)) continue;
     // `<$NAME>` only matches the captured value.
     if (placeholder.equals && context.tools.rejectValue(placeholder, text, context.variables))
       continue;

@@ -40,6 +40,12 @@ export interface UpdateTools {
   ) =>
     | { readonly kind: 'match'; readonly captured: readonly (readonly [string, string])[] }
     | { readonly kind: 'mismatch'; readonly reason?: string };
+  /** For an unordered sample, the index of each line's partner in the output, and those of the lines that it does not allow. */
+  readonly pairRows: (
+    expected: readonly TextLine[],
+    lines: readonly string[],
+    variables: Variables,
+  ) => { readonly partners: ReadonlyMap<TextLine, number>; readonly surplus: readonly number[] };
   /** Undefined if the value is accepted. */
   readonly rejectValue: (
     placeholder: Placeholder,

@@ -2,6 +2,7 @@
 import type { Expectation, JsonPattern, TextLine } from '../../../../model/expectation.ts';
 import type { Observation } from '../../../../model/observation.ts';
 import type { Step } from '../../../../model/runbook.ts';
+import { arrangeRows } from './arrange-rows.ts';
 import {
   type Block,
   type Edit,
@@ -74,11 +75,10 @@ function updateTextSample(
     ? findTranscriptBlock(context.page, step.span, sample)
     : findBlock(context.page, sample.span, sample.source);
   const firstLine = block.line + 1;
-  const { lines } = updateText(sample.lines, context.tools.outputLines(output), {
-    ...context,
-    firstLine,
-    isTranscript,
-  });
+  const ofText = { ...context, firstLine, isTranscript };
+  const printed = context.tools.outputLines(output);
+  const observed = sample.isUnordered ? arrangeRows(sample.lines, printed, ofText) : printed;
+  const { lines } = updateText(sample.lines, observed, ofText);
   const content = newContent(lines, block);
   // A transcript's fences enclose several steps and stay. If that changes how the page is parsed, the edit is refused.
   const fences = isTranscript ? [] : growFences(block, sample.span, content);

@@ -74,7 +74,7 @@ function alignLines(
 }
 
 /** Undefined if the literal text is too different: only the placeholders would remain, which accept too much. */
-function likenessTo(
+export function likenessTo(
   line: PiecesLine,
   text: string,
   {
