@@ -36,6 +36,7 @@ type ShownHost = ReturnType<typeof showHost>;
 const mostEntries = 10;
 const mostBriefEntries = 2;
 const mostBriefDiffLines = 3;
+const untiedHeading = 'No evidence ties these to the trouble:';
 
 /** Refuses a unit that none of these hosts knows, which is probably misspelled. */
 export function requireKnownUnit(unit: string, hosts: readonly Host[]): void {
@@ -153,7 +154,7 @@ function formatBrief(
   const shown = (tied.length > 0 ? tied : entries).slice(0, mostBriefEntries);
   const lines: string[] = [];
   if (tied.length === 0 && hosts.length > 0)
-    lines.push(entries.length > 0 ? 'No evidence ties these to the trouble:' : 'No change found');
+    lines.push(entries.length > 0 ? untiedHeading : 'No change found');
   for (const entry of shown) {
     lines.push(formatHeading(showChange(entry)));
     if (entry === tied[0]) lines.push(...formatBriefDetails(entry));
@@ -184,7 +185,7 @@ function formatResult({ worthTrying, askAbout }: Choice): string {
   if (worthTrying.length > 0) return `Worth trying: ${listIds(worthTrying).join(' ')}`;
   if (askAbout === undefined) return 'Nothing to try';
   const { object, hosts, what, objection } = showChange(askAbout);
-  const reason = objection ?? 'too much speaks against it to take it back unasked';
+  const reason = objection ?? 'the evidence is too weak to take it back unasked';
   return `Ask the owner: ${shieldQuote(`${object} on ${hosts.join(' ')} (${what}; ${reason})`)}`;
 }
 
@@ -205,6 +206,8 @@ function formatList(
     hosts.some(({ healthy }) => !healthy) &&
     choice.worthTrying.length === 0;
   const lines = [...hosts.flatMap(formatHost), ...formatFailures(failures)];
+  if (shown.length > 0 && choice.worthTrying.length === 0 && choice.askAbout === undefined)
+    lines.push('', untiedHeading);
   for (const entry of shown) lines.push('', ...formatChange(showChange(entry)));
   lines.push('');
   if (leftOut > 0) lines.push(`${leftOut} more, less likely; --json lists all`);

@@ -24,14 +24,20 @@ const assignedVariable = /(?<=^|[ "'])\w+(?==)/g;
 // LOG_LEVEL, as a line of an environment file names it
 const variableName = /^[A-Z][A-Z\d_]+$/;
 
+/** The manager's `DefaultEnvironment` gives variables to every service, as a unit's `Environment` does to one. */
+export function isEnvironment({ name }: Edit): boolean {
+  return name === 'Environment' || name === 'DefaultEnvironment';
+}
+
 /** Returns whether systemd acts on the setting itself, and does not just hand it to the service. */
-export function isDirective({ section, name }: Edit): boolean {
-  return systemdSections.includes(section) && name !== 'Environment';
+export function isDirective(edit: Edit): boolean {
+  return systemdSections.includes(edit.section) && !isEnvironment(edit);
 }
 
 /** Returns the environment variables that an edit sets. */
-export function listVariables({ section, name, value }: Edit): readonly string[] {
-  if (name === 'Environment') return value.match(assignedVariable) ?? [];
+export function listVariables(edit: Edit): readonly string[] {
+  const { section, name, value } = edit;
+  if (isEnvironment(edit)) return value.match(assignedVariable) ?? [];
   return section === '' && variableName.test(name) ? [name] : [];
 }
 

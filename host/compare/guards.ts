@@ -3,6 +3,7 @@ import { subtract } from '../model/change.ts';
 import { maskLine } from '../model/mask.ts';
 import { listFacts, readProperty } from '../model/snapshot.ts';
 import { type Context, isBelow, listCodeLines } from './context.ts';
+import { isEnvironment } from './edits.ts';
 import { isSecretFile } from './secrets.ts';
 import { type Edit, keyOf } from './statements.ts';
 
@@ -80,7 +81,7 @@ const splitOptions = (command: string): readonly string[] => command.split(/ (?=
 function expandEdit({ now }: Context, edit: Edit): readonly string[] {
   if (edit.name === '') return [edit.value];
   if (edit.name === 'ExecStart') return splitOptions(edit.value);
-  if (edit.name === 'Environment') return edit.value.split(' ');
+  if (isEnvironment(edit)) return edit.value.split(' ');
   if (edit.name !== 'EnvironmentFile') return [`${keyOf(edit)}=${edit.value}`];
   const file = now.files.get(edit.value.replace(/^-/, ''));
   // A file whose text stays on the host is taken to set a secret.

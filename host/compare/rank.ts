@@ -11,9 +11,11 @@
 // 4. A change needs 40 points, with and without step 3, to be mentioned in the result. So a setting that is in effect
 //    (50) is enough by itself, and anything weaker needs an error that points at it. Up to three changes that may be taken
 //    back, and are within 15 points of the likeliest, are worth trying. Otherwise the owner of the likeliest is asked.
+// 5. If no change has 40 points, the owner is still asked about one that a failing service's error names, or about the
+//    first, if that is an edit of the failing service itself and nothing speaks against it.
 //
 // The points were set by hand, so that these orders hold. They were not fitted to measurements.
-import { type ChangeSubject, groupBy } from '../model/change.ts';
+import { type ChangeSubject, groupBy, ties } from '../model/change.ts';
 import type { Host } from '../model/host.ts';
 import type { Subject } from './context.ts';
 import { type TracedChange, traceHost } from './trace.ts';
@@ -152,6 +154,17 @@ export function rankChanges(
     .sort((left, right) => right.score - left.score || readTime(right) - readTime(left));
 }
 
+/**
+ * Returns whether the entry is a recorded edit of the service's own settings or unit, which only sick hosts have, and
+ * which no rule has lowered. Our tables know few of all directives and variables, so a low tie does not clear it.
+ */
+function isOpenEdit({ findings }: Entry): boolean {
+  const [{ subject, path, tie, score, since }] = findings;
+  const isOwn = (subject === 'settings' || subject === 'unit') && tie > ties.none;
+  const isRecordedEdit = path !== undefined && since !== undefined;
+  return isOwn && isRecordedEdit && score >= tie && findings.every(({ isSick }) => isSick);
+}
+
 export function chooseNext(entries: readonly Entry[]): Choice {
   const tied = entries.filter(
     ({ score, findings }) => Math.min(score, findings[0].score) >= leastScore,
@@ -160,7 +173,7 @@ export function chooseNext(entries: readonly Entry[]): Choice {
   if (likeliest === undefined) {
     // What a failing service complains about deserves a question, however much else speaks against it.
     const named = entries.find(({ findings: [first] }) => first.isSick && first.isNamedInError);
-    return { worthTrying: [], askAbout: named };
+    return { worthTrying: [], askAbout: named ?? entries.slice(0, 1).find(isOpenEdit) };
   }
   const worthTrying = tied
     .filter(({ score, findings }) => score >= likeliest.score - widestGap && canRevert(findings[0]))

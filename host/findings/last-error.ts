@@ -1,5 +1,6 @@
 // The last complaint in a service's log, whoever made it, and the finding to which it belongs.
 import { keepReason } from '../model/mask.ts';
+import { dropStackTraces } from '../model/stack-traces.ts';
 import type { HostMeaning } from './codes.ts';
 import { type Finding, isCritical, readDetails, setErrorLine } from './finding.ts';
 import { findCurrentFailure, type UnitView } from './view.ts';
@@ -25,8 +26,11 @@ function isRoutine(text: string, unit: string): boolean {
 export function quoteLastError(host: UnitView, now: number): string | undefined {
   const known = findCurrentFailure(host)?.error;
   if (known) return `Last error: ${known}`;
-  const complaints = host.log.flatMap((line) => {
+  const lines = host.log.map((line) => {
     const [, time = '', text = ''] = /^(\S+) (.*)$/.exec(line) ?? [];
+    return { time, text };
+  });
+  const complaints = dropStackTraces(lines).flatMap(({ time, text }) => {
     const isComplaint = text.startsWith('{')
       ? text.includes('"level":"error"')
       : !isRoutine(text, host.traits.unit);

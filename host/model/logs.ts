@@ -5,6 +5,7 @@ import { type LogLine, readJournalLine } from './journal.ts';
 import { maskLikelySecrets } from './mask.ts';
 import { isEcho, readAnswer, readLevel } from './messages.ts';
 import { listFacts, readProperty, type Snapshot, toBytes } from './snapshot.ts';
+import { dropStackTraces } from './stack-traces.ts';
 
 export type PastRevert = {
   readonly at: number;
@@ -178,7 +179,8 @@ const tailOfError = /^(?:at |\d+: |\W*$)/;
 const mostFurtherErrors = 3;
 
 /** Returns the lines that best explain the last failure: its first error, and the next few that say something else. */
-export function pickErrors(errors: readonly LogLine[]): readonly LogLine[] {
+export function pickErrors(lines: readonly LogLine[]): readonly LogLine[] {
+  const errors = dropStackTraces(lines);
   const first = pickFirstError(errors);
   if (first === undefined) return [];
   const next = findContinuation(first, errors);

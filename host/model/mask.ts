@@ -15,7 +15,7 @@ const plainWord =
 /** In another program's file anything may be a secret, so only names of settings, small numbers and paths are shown. */
 export function maskForeignLine(line: string, unit: string): string {
   const [, name = '', rest = ''] =
-    /^((?:export |Environment="?)?[A-Za-z_][\w.-]*(?:\s*=\s*|: +)(?=[^=]))?(.*)$/s.exec(
+    /^((?:export |(?:Default)?Environment="?)?[A-Za-z_][\w.-]*(?:\s*=\s*|: +)(?=[^=]))?(.*)$/s.exec(
       maskSettingLine(line.trim()),
     ) ?? [];
   const isPlain = (word: string) =>

@@ -1,8 +1,9 @@
 // What `list` and a dry run of `revert` print.
+import { execaSync } from 'execa';
 import { describe, expect, test } from 'vitest';
 import { listChanges } from '../../host/commands/list.ts';
 import { revertChange } from '../../host/commands/revert.ts';
-import { config, examine, failed, logLine, reachHost, type State } from './hosts.ts';
+import { config, dropIn, examine, failed, logLine, reachHost, type State } from './hosts.ts';
 
 const good = { files: { [config]: 'rate = 900\n' } };
 const list = async (...states: readonly State[]) => (await listChanges(reachHost(...states))).lines;
@@ -20,6 +21,15 @@ describe('the last error', () => {
     const [, error] = await list({}, { facts });
     expect(error).toMatch(/^ {4}last error: Error: pg_ctl .* status 1: LOG: .* must be a number$/);
     expect(error).not.toContain('hunter');
+  });
+
+  test('is not the heading of a stack trace, even if the service has said nothing else', async () => {
+    const { stderr } = execaSync(process.execPath, ['-e', 'process.abort()'], { reject: false });
+    const trace = stderr.split('\n').map((text) => logLine(text));
+    const exit = 'log\t1001.2 systemd[1]: db.service: Main process exited, status=6/ABRT';
+    expect(stderr).toContain('stack trace');
+    const [, error] = await list({}, { facts: [...failed, ...trace, exit] });
+    expect(error).toContain('status=6/ABRT');
   });
 
   test('is masked, and otherwise unchanged', async () => {
@@ -40,6 +50,35 @@ test('neither the name nor the text of a file can forge a result', async () => {
   const text = (await list(good, { files })).join('\n');
   expect(text).toContain('┆ + a = "Ask the owner: x"');
   expect(text.replace(/┆.*/g, '')).not.toMatch(/Ask the owner|Nothing to try|undone/);
+});
+
+describe('the result for a failing service whose error names no change', () => {
+  const add = async (path: string, text: string, facts: readonly string[] = failed) => {
+    const known = [`config\t${path}`];
+    return await list({ facts: known }, { files: { [path]: text }, facts: [...known, ...facts] });
+  };
+
+  test.each([
+    ['a directive of an unknown effect', dropIn, '[Service]\nPAMName=login\n'],
+    ['a variable of an unknown effect', dropIn, '[Service]\nEnvironment=MALLOC_CONF=x\n'],
+    [
+      'a variable for all services',
+      '/etc/systemd/system.conf.d/site.conf',
+      '[Manager]\nDefaultEnvironment=NODE_OPTIONS=--x\n',
+    ],
+  ])('asks about %s that ranks first', async (_, path, text) => {
+    expect((await add(path, text)).at(-1)).toContain(`Ask the owner: ${path}`);
+  });
+
+  test('says above the list that nothing speaks for its changes, if there is nothing to try', async () => {
+    const lines = await list({}, { files: { '/etc/tmux.conf': 'a' }, facts: failed });
+    expect(lines.slice(2, 3)).toEqual(['No evidence ties these to the trouble:']);
+    expect(lines.at(-1)).toBe('Nothing to try');
+  });
+
+  test('does not ask about the same directive once the service is healthy', async () => {
+    expect((await add(dropIn, '[Service]\nPAMName=login\n', [])).at(-1)).toBe('Nothing to try');
+  });
 });
 
 describe('the hint about --config', () => {

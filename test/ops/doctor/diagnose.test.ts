@@ -303,6 +303,21 @@ test('of several names that do not resolve, the same comes first, whichever look
   expect(findFirstName({ 'db-c': [], 'db-b': [] })).toBe('db-b');
 });
 
+test.for([
+  [
+    'Node',
+    '  #  Assertion failed: x',
+    ['', '----- Native stack trace -----', '', ' 1: 0x5 [node]'],
+  ],
+  ['Go', 'panic: x', ['', 'goroutine 1 [running]:', 'main.main()', '\t/src/main.go:5 +0x18']],
+  ['Rust', 'no such key', ['stack backtrace:', '   0: rust_begin_unwind']],
+] as const)('the last error is the line above a stack trace of %s', ([, error, trace]) => {
+  const { facts, host, stop } = cluster();
+  stop('db-b', 'failing');
+  host('db-b').log = [error, ...trace].map((text) => `T ${text}`);
+  expect(diagnose(facts)[0]?.evidence).toContain(`Last error, at T: ${error.trim()}`);
+});
+
 test('a failed service has its last error quoted, whoever wrote it', () => {
   const { facts, host, stop } = cluster();
   stop('db-b', 'failing');
