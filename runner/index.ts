@@ -68,9 +68,9 @@ export { nameKey, pageName } from './project/alerts/alert-name.ts';
 export { readAlertRules, rulePatterns } from './project/alerts/alert-rules.ts';
 export { findDeadLinks } from './project/alerts/dead-links.ts';
 export type { AlertRule } from './project/alerts/rule-file.ts';
-export { loadConfig } from './project/config/config.ts';
+export { configPaths, loadConfig } from './project/config/config.ts';
 export type { RunbookConfig } from './project/config/runbook-config.ts';
-export { readResults, type TestResult } from './project/results/test-results.ts';
+export { type RunEnding, readResults, type TestResult } from './project/results/test-results.ts';
 export {
   type PreparedRuns,
   type PrepareOptions,
@@ -88,7 +88,12 @@ export { localRecordFolder } from './results/files/local-record.ts';
 export { readRecordedEnds } from './results/files/recorded-ends.ts';
 export { mergeReports } from './results/merge-reports.ts';
 export type { CarriedRun } from './results/record/carry-over.ts';
-export { isRecordedPass, type RecordedRun, type RecordedStep } from './results/record/format.ts';
+export {
+  isRecordedPass,
+  type PastResult,
+  type RecordedRun,
+  type RecordedStep,
+} from './results/record/format.ts';
 export { formatRecord, parseRecord } from './results/record/record-file.ts';
 export { removeOutput, summarizeRuns } from './results/record/summarize.ts';
 export { type CheckDocument, checkDocumentSchema } from './results/report/check-schema.ts';
@@ -99,6 +104,7 @@ export { type VacuityDocument, vacuityDocumentSchema } from './results/report/va
 export { type RunOptions, runRunbooks } from './run/run.ts';
 export { findCommit } from './system/git-commit.ts';
 export type { Io } from './system/io.ts';
+export { findRepository } from './system/repository.ts';
 
 /** All diagnostics with their descriptions. The reference pages are generated from them. */
 export const diagnosticCodes: Readonly<Record<string, DiagnosticKind>> = diagnosticKinds;

@@ -42,7 +42,12 @@ export async function readProject(
   locales: Locales,
 ): Promise<Project> {
   const root = resolve(fileURLToPath(astro.root));
-  const { config, folder: configFolder } = await loadConfig(undefined, root);
+  // The dev server restarts in the same process, which would otherwise keep the config that it has loaded first.
+  const { config, folder: configFolder } = await loadConfig(
+    undefined,
+    root,
+    `${performance.now()}`,
+  );
   const srcFolder = fileURLToPath(astro.srcDir);
   const folder = config.site
     ? resolve(configFolder, config.site.folder)

@@ -4,6 +4,9 @@ name: publish
 on:
   push:
     branches: [main]
+  # A push runs only a sample for changed programs, so the site gets the results of every scenario at night.
+  schedule:
+    - cron: "47 0 * * *"
   workflow_dispatch:
 permissions:
   contents: read
@@ -37,7 +40,7 @@ jobs:
     needs: base
     uses: ./.github/workflows/verify.yml
     with:
-      since: ${{ needs.base.outputs.commit }}
+      since: ${{ github.event_name != 'schedule' && needs.base.outputs.commit || '' }}
   publish:
     needs: verify
     if: ${{ !cancelled() && needs.verify.outputs.built == 'true' }}

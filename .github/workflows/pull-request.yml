@@ -1,4 +1,4 @@
-# What a change must pass: checks and tests, and every step that it can have broken.
+# What a change must pass: checks and tests, the pages that it edits, and a sample of the other scenarios.
 name: pull request
 on: pull_request
 permissions:

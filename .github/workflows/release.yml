@@ -32,8 +32,11 @@ jobs:
       - run: npm pack && npm run bundle && npm pack ./dist/runner
       - uses: actions/upload-artifact@v6
         with: { name: packages, path: "*.tgz", if-no-files-found: error }
+  # Without `since`, every scenario runs.
+  verify:
+    uses: ./.github/workflows/verify.yml
   publish:
-    needs: test
+    needs: [test, verify]
     runs-on: ubuntu-latest
     # npm accepts the workflow's own identity, so the repository stores no token.
     permissions:

@@ -1,4 +1,5 @@
-# Executes every scenario that no longer holds, in shards, and builds the site as the artifact `site`.
+# Executes the edited pages and a sample of the other scenarios that no longer hold, or all of them, in shards. Then it
+# builds the site as the artifact `site`.
 name: verify
 on:
   workflow_call:
@@ -18,7 +19,7 @@ jobs:
     runs-on: ubuntu-latest
     strategy:
       fail-fast: false
-      # At worst, every scenario has changed. That takes 200 minutes on two cores, or 25 for each shard after its setup.
+      # All scenarios take 200 minutes on two cores, or 25 for each shard after its setup.
       matrix: { shard: [1, 2, 3, 4, 5, 6, 7, 8] }
     # Test clusters need Debian, privileges, and a volume: a machine's disk cannot be on the container's overlay.
     # GitHub mounts the home, which has the image, by itself.
@@ -39,7 +40,7 @@ jobs:
           restore-keys: record-
       - name: Run the scenarios
         run: |
-          if [ -n "$SINCE" ]; then set -- --changed "$SINCE"; else set -- --fresh; fi
+          if [ -n "$SINCE" ]; then set -- --changed "$SINCE" --sample 8m; else set -- --fresh; fi
           npm run verify -- --strict "$@" --shard "$SHARD/$SHARDS" --retry 1 --reporter github --report "parts/part-$SHARD.json"
         timeout-minutes: 45
       - uses: actions/upload-artifact@v6

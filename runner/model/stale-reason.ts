@@ -4,7 +4,7 @@ import type { SourceSpan } from './source.ts';
 import type { DiffLine } from './verdict.ts';
 
 export interface StaleReason {
-  /** `unknown`: the record does not say what the run has depended on. */
+  /** `unknown`: the record does not say what the run has depended on. `unknown-files`: it says that of all but the files. */
   readonly kind:
     | 'never-run'
     | 'page'
@@ -14,7 +14,8 @@ export interface StaleReason {
     | 'files'
     | 'runner'
     | 'variable'
-    | 'unknown';
+    | 'unknown'
+    | 'unknown-files';
   readonly message: string;
   /** The edited place, with the path that the plan has for its file. Absent: the test as a whole. */
   readonly file?: string;

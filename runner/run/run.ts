@@ -50,6 +50,8 @@ export interface RunOptions {
   readonly keepGoing?: boolean;
   /** Starts the plans in their order, and none that would end after this many milliseconds. The first always starts. Default: no limit. */
   readonly budgetMs?: number | undefined;
+  /** How many of the first plans start in any case. The budget begins after them. Default 0. */
+  readonly required?: number | undefined;
   /** For `--changed`: says what the runs have left out. Default: the report has nothing about changes. */
   readonly concludeChanges?: ((runbooks: readonly RunbookReport[]) => ChangeReport) | undefined;
   /** For the report: position of this run in a sharded run. Default: not sharded. */
@@ -184,9 +186,7 @@ async function runEach(
   let stopReason: string | undefined;
   const { queue, most, expected } = schedule(plans, options);
   const progress = followProgress(expected, options, emit);
-  const endsAt = performance.now() + (options.budgetMs ?? Number.POSITIVE_INFINITY);
-  const fits = (index: number) =>
-    index === 0 || performance.now() + (expected[index] ?? 0) <= endsAt;
+  const fits = createBudget(expected, options);
   const runOne = async ({ plan, index }: Queued, lane: number): Promise<void> => {
     const say = (event: RunEvent): void => lanes.say(lane, event);
     progress.begin(index);
@@ -230,6 +230,18 @@ async function runEach(
   };
   await runConcurrently(queue, most, runInTime).finally(progress.stop);
   return { runbooks, bash };
+}
+
+/** Returns a function that says whether the plan with that index may start now. */
+function createBudget(
+  expected: readonly number[],
+  { budgetMs = Number.POSITIVE_INFINITY, required = 0 }: RunOptions,
+): (index: number) => boolean {
+  let endsAt = Number.POSITIVE_INFINITY;
+  return (index) => {
+    if (index === required) endsAt = performance.now() + budgetMs;
+    return index <= required || performance.now() + (expected[index] ?? 0) <= endsAt;
+  };
 }
 
 interface Queued {

@@ -40,6 +40,7 @@ export async function bundlePlugin(root: string, target: string): Promise<readon
         'index.ts',
         'schema.ts',
         'middleware.ts',
+        'vite/results-worker.ts',
         ...globSync('routes/**/*.ts', { cwd: source }),
         ...onServer,
       ],

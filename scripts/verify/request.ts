@@ -18,7 +18,7 @@ Runs on machines and on Kubernetes are added to the record in src/assets/record/
                 and leave the record as it is
   --verbose     print every step, and list the steps and rows that no scenario reaches
 
-Other options, such as --changed, --budget, --accept-ends, --fresh, --failed, --keep, --prove, --seed and --json, go to the runner: npm run -s runbook -- run --help
+Other options, such as --changed, --sample, --budget, --accept-ends, --fresh, --failed, --keep, --prove, --seed and --json, go to the runner: npm run -s runbook -- run --help
 
 Examples:
   npm run verify -- --changed HEAD --budget 5m
@@ -45,7 +45,7 @@ export interface Request {
 
 /** The options of `runbook run` that take a value, which must not be mistaken for a path. */
 export const valueOptions = [
-  ...['tag', 'skip-tag', 'step', 'shard', 'changed', 'budget'],
+  ...['tag', 'skip-tag', 'step', 'shard', 'changed', 'budget', 'sample'],
   ...['param', 'alert', 'target', 'seed'],
   ...['allow', 'confirm', 'jobs', 'retry', 'prove', 'reporter', 'report', 'config'],
 ];

@@ -2,6 +2,7 @@
 import {
   isRecordedPass,
   type RunEnd,
+  type RunEnding,
   type ScreenVerdict,
   type TestResult,
 } from '../../runner/index.ts';
@@ -29,16 +30,33 @@ export interface Cause {
 export function listCauses(tests: readonly TestResult[]): readonly Cause[] {
   return tests.flatMap(({ file, scenario, runs }) => {
     const run = runs.find((each) => !isRecordedPass(each)) ?? runs[0];
-    if (scenario === undefined || run === undefined) return [];
-    return {
-      title: scenario.title,
-      alert: scenario.alert,
-      end: run.end ?? (run.outcome === 'fail' ? 'missed' : 'none'),
-      firstScreen: run.firstScreen,
-      hasPassed: isRecordedPass(run),
-      file,
-    };
+    return scenario && run ? describeCause(file, scenario, run) : [];
   });
+}
+
+/** Lists them for each kind of hosts on which they have run, the largest group first. */
+export function groupCausesByHosts(tests: readonly TestResult[]) {
+  const all = tests.flatMap(({ file, scenario, lastByHosts }) =>
+    scenario ? lastByHosts.map((run) => ({ run, cause: describeCause(file, scenario, run) })) : [],
+  );
+  return [...Map.groupBy(all, ({ run }) => run.hosts)]
+    .map(([hosts, own]) => ({ hosts, causes: own.map(({ cause }) => cause) }))
+    .toSorted((a, b) => b.causes.length - a.causes.length);
+}
+
+function describeCause(
+  file: string,
+  { title, alert }: NonNullable<TestResult['scenario']>,
+  run: RunEnding,
+): Cause {
+  return {
+    title,
+    alert,
+    end: run.end ?? (run.outcome === 'fail' ? 'missed' : 'none'),
+    firstScreen: run.firstScreen,
+    hasPassed: isRecordedPass(run),
+    file,
+  };
 }
 
 /** The causes of a page's own alerts. No two pages share one. */

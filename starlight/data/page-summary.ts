@@ -5,6 +5,7 @@ import {
   type CarriedRun,
   digestSteps,
   isRecordedPass,
+  type PastResult,
   type Runbook,
   type StaleReason,
   type TestResult,
@@ -26,10 +27,13 @@ export type PageVerdict = (typeof verdicts)[number];
 /** `steps` are the page's own, and `page` is another page that its tests pass through. */
 export type Change = 'steps' | Exclude<StaleReason['kind'], 'never-run'>;
 
+/** These make a page outdated. After any other change, it is still true that the page has passed. */
+const outdating: readonly Change[] = ['steps', 'scenario', 'fixture', 'unknown'];
+
 export type Failure = NonNullable<CarriedRun['failure']> & { readonly run: CarriedRun };
 
 export interface PageSummary {
-  /** It is `passed` only if every test has passed, on the pages and inputs as they are now. */
+  /** It is `passed` if every test has passed with today's steps, scenarios and fixtures. `changes` has what else differs. */
   readonly verdict: PageVerdict;
   /** Relative to the config's folder, like all paths in a record. */
   readonly file: string;
@@ -40,8 +44,13 @@ export interface PageSummary {
   /** How many tests passed when they last ran, whether or not that still holds. */
   readonly passed: number;
   readonly neverRun: number;
+  /** Of each test's last run. */
   readonly durationMs: number;
   readonly failures: readonly Failure[];
+  /** The last result that was no pass, even if the test has passed since. */
+  readonly lastFailure: PastResult | undefined;
+  /** The tests that have needed a second try in one of their last results. */
+  readonly flaky: readonly TestResult[];
   /** What has changed since one of the runs. */
   readonly changes: readonly Change[];
   /** What the runs did at the steps that have not changed since. */
@@ -60,6 +69,8 @@ export function summarizePage(results: readonly TestResult[], page: Runbook): Pa
   const runs = tests
     .flatMap((test) => test.runs)
     .toSorted((a, b) => b.startedAt.localeCompare(a.startedAt));
+  // A history does not say which pages a run has reached, so it belongs to the page on which its test begins.
+  const own = tests.filter((test) => test.file === file);
   const steps = listStepResults(runs, page);
   const executed = new Set(steps.map(({ id }) => id));
   const commands = allSteps(page).filter(({ isByHand }) => !isByHand);
@@ -70,7 +81,9 @@ export function summarizePage(results: readonly TestResult[], page: Runbook): Pa
     runs,
     passed: tests.filter(hasPassedLast).length,
     neverRun: tests.filter(isNeverRun).length,
-    durationMs: runs.reduce((sum, { ms }) => sum + ms, 0),
+    durationMs: tests.reduce((sum, test) => sum + (test.runs[0]?.ms ?? 0), 0),
+    lastFailure: findLastFailure(own),
+    flaky: own.filter(({ history }) => history.some(({ isFlaky }) => isFlaky)),
     failures: runs.filter((run) => !isRecordedPass(run)).map(locateFailure),
     changes: listChanges(tests, page),
     steps,
@@ -90,7 +103,7 @@ function chooseVerdict({
   if (runs.length === 0) return 'never run';
   if (failures.some(({ run }) => run.outcome === 'fail')) return 'failed';
   if (failures.length > 0) return 'could not judge';
-  if (changes.length > 0) return 'outdated';
+  if (changes.some((change) => outdating.includes(change))) return 'outdated';
   return neverRun > 0 ? 'partly tested' : 'passed';
 }
 
@@ -112,6 +125,14 @@ function locateFailure(run: CarriedRun): Failure {
   return { file: run.scenario?.file ?? run.file, run };
 }
 
+function findLastFailure(tests: readonly TestResult[]): PastResult | undefined {
+  return tests
+    .flatMap(({ history, pageHistory }) => [...history, ...pageHistory])
+    .filter((result) => !isRecordedPass(result))
+    .toSorted((a, b) => a.startedAt.localeCompare(b.startedAt))
+    .at(-1);
+}
+
 function hasPassedLast(test: TestResult): boolean {
   return !isNeverRun(test) && test.runs.every(isRecordedPass);
 }
@@ -123,10 +144,13 @@ function isNeverRun({ runs, stale }: TestResult): boolean {
 /** The page's own steps are compared here again, because the dev server may have read them after the results. */
 function listChanges(tests: readonly TestResult[], page: Runbook): readonly Change[] {
   const digest = digestSteps(page);
-  const changes = tests.flatMap(({ runs, stale }): Change[] => {
-    const isEdited = runs.some((run) => (run.pages[page.file]?.digest ?? digest) !== digest);
-    const others = stale.flatMap(({ kind }) => (kind === 'never-run' ? [] : kind));
-    return isEdited ? ['steps', ...others.filter((kind) => kind !== 'page')] : others;
+  const changes = tests.flatMap((test): Change[] => {
+    const isEdited = test.runs.some((run) => (run.pages[page.file]?.digest ?? digest) !== digest);
+    const others = test.stale.flatMap(({ kind, file = test.file }) => {
+      if (kind === 'page' && file === page.file) return 'steps';
+      return kind === 'never-run' ? [] : kind;
+    });
+    return isEdited ? ['steps', ...others] : others;
   });
   return [...new Set(changes)];
 }

@@ -65,7 +65,7 @@ export const siteLabels = {
   'status.title': 'Status of the runbooks',
   'status.description': 'Which runbooks can be relied on, and which need work.',
   'status.outdated':
-    'A result is outdated if something that its tests depend on has changed since, or may have. That does not mean that the page is wrong.',
+    'A result is outdated if the page, one of its scenarios or its fixture has been edited since. That does not mean that the page is wrong.',
   'status.howToRun':
     'To bring the results up to date, run `runbook run` on the folder of the pages, and build the site again.',
   'status.json':
@@ -73,6 +73,8 @@ export const siteLabels = {
   'status.runbook': 'Runbook',
   'status.verdict': 'Verdict',
   'status.result': 'Last run',
+  'status.commit': 'commit {{commit}}',
+  'status.release': 'runner {{release}}',
   'status.reviews': 'Reviews',
   'status.reviewsDue':
     'Each runbook should be reviewed every {{days}} days. On {{day}}, these were overdue.',

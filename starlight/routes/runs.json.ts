@@ -1,14 +1,14 @@
 // The last results of all runbooks, for programs. They appear as one run, which has the time of the newest.
-import type { PageVerdict } from '../data/page-summary.ts';
+import type { PageSummary } from '../data/page-summary.ts';
 import { readPage } from '../data/site-data.ts';
 import { listPageResults } from '../data/site-figures.ts';
 
-/** Every other verdict is `skip`, so that no program takes an outdated result for a pass. */
-const outcomes: Partial<Record<PageVerdict, string>> = {
-  passed: 'pass',
-  failed: 'fail',
-  'could not judge': 'error',
-};
+/** Only a pass of today's files is `pass`, so that no program relies on an older one. */
+function chooseOutcome({ verdict, changes }: PageSummary): string {
+  if (verdict === 'failed') return 'fail';
+  if (verdict === 'could not judge') return 'error';
+  return verdict === 'passed' && changes.length === 0 ? 'pass' : 'skip';
+}
 
 export async function GET(): Promise<Response> {
   const results = (await listPageResults()).flatMap(({ tested, summary }) =>
@@ -22,7 +22,7 @@ export async function GET(): Promise<Response> {
     file,
     {
       sha256: summary.changes.includes('steps') ? '' : readPage(file).runbook.sha256,
-      outcome: outcomes[summary.verdict] ?? 'skip',
+      outcome: chooseOutcome(summary),
       verdict: summary.verdict,
       durationMs: summary.durationMs,
       failed: summary.failures.flatMap(({ step }) => step ?? []),

@@ -1,6 +1,6 @@
 // What a page, and the whole site, say about their tests. Pure functions that return text.
 import type { CarriedRun, TestResult } from '../../runner/index.ts';
-import { countEnds, listAlertCauses, listCauses } from '../data/causes.ts';
+import { countEnds, groupCausesByHosts, listAlertCauses } from '../data/causes.ts';
 import type { PageSummary } from '../data/page-summary.ts';
 import { testLabels } from '../labels/tests.ts';
 import { useLabels, type Wording } from '../labels/translate.ts';
@@ -38,6 +38,7 @@ export function describePageTests(summary: PageSummary, { wording, system }: Set
   const causes = listAlertCauses(summary);
   return [
     result,
+    describeVersion(runs, wording),
     ...describeGaps(summary, wording),
     t('tests.total', { figures: describeFigures(summary, wording) }),
     causes.length > 0 &&
@@ -45,6 +46,33 @@ export function describePageTests(summary: PageSummary, { wording, system }: Set
   ]
     .filter(Boolean)
     .join(' ');
+}
+
+/** Names what the newest of the runs has tested. Empty if its record has no commit and no release. */
+function describeVersion([run]: readonly CarriedRun[], wording: Wording): string {
+  const t = useLabels(testLabels, wording);
+  const [commit, release] = [run?.commit, run?.inputs?.project.runner];
+  if (commit === undefined) return release === undefined ? '' : t('tests.release', { release });
+  return release === undefined
+    ? t('tests.commit', { commit })
+    : t('tests.version', { commit, release });
+}
+
+/** Says when the page has last failed, unless it still does, and which of its tests are flaky. */
+export function describeHistory(summary: PageSummary, wording: Wording): readonly string[] {
+  const t = useLabels(testLabels, wording);
+  const { lastFailure, failures, flaky } = summary;
+  const titles = flaky.flatMap(({ scenario }) =>
+    scenario ? t('tests.scenario', { title: scenario.title }) : t('tests.ownRun'),
+  );
+  return [
+    lastFailure !== undefined &&
+      failures.length === 0 &&
+      t(lastFailure.outcome === 'fail' ? 'tests.lastFailure' : 'tests.lastError', {
+        day: dayInWords(lastFailure.startedAt, wording),
+      }),
+    titles.length > 0 && t('tests.flaky', { list: inList(titles, wording) }),
+  ].filter((sentence) => sentence !== false);
 }
 
 /** Such as `11 of 12 tests passed in 18 min`. */
@@ -60,7 +88,6 @@ export function describeFigures(summary: PageSummary, wording: Wording): string 
 export function describeGaps(summary: PageSummary, wording: Wording): readonly string[] {
   const t = useLabels(testLabels, wording);
   const { file, runs, changes } = summary;
-  const known = changes.flatMap((kind) => (kind === 'unknown' ? [] : t(`tests.change.${kind}`)));
   const isEditUpheld =
     !changes.includes('steps') && runs.some(({ editedPages }) => editedPages?.includes(file));
   const counts = [
@@ -71,17 +98,29 @@ export function describeGaps(summary: PageSummary, wording: Wording): readonly s
     ['tests.unchecked', runs.filter(({ unchecked }) => unchecked).length],
   ] as const;
   return [
-    known.length > 0 && t('tests.changes', { list: inList(known, wording) }),
-    known.length === 0 && changes.includes('unknown') && t('tests.unknown'),
+    changes.length > 0 && describeChanges(summary, wording),
     isEditUpheld && t('tests.edited'),
     ...counts.map(([label, count]) => count > 0 && t(label, { count })),
   ].filter((sentence) => sentence !== false);
 }
 
+/** The usual case has a short sentence: the page has passed, and only what it runs has changed. */
+function describeChanges({ changes }: PageSummary, wording: Wording): string {
+  const t = useLabels(testLabels, wording);
+  const known = changes.filter((kind) => kind !== 'unknown' && kind !== 'unknown-files');
+  if (known.length === 0) return t('tests.unknown');
+  if (known.every((kind) => kind === 'files' || kind === 'runner')) return t('tests.programs');
+  const list = known.map((kind) => t(`tests.change.${kind}`));
+  return t('tests.changes', { list: inList(list, wording) });
+}
+
 const hostKinds = ['machine', 'kubernetes', 'namespace', 'loopback'] as const;
 
 /** The kinds of host that the fixtures have captured, which show how realistic the tests were. */
-function describeHosts(runs: readonly CarriedRun[], wording: Wording): string {
+export function describeHosts(
+  runs: readonly Pick<CarriedRun, 'hosts'>[],
+  wording: Wording,
+): string {
   const t = useLabels(testLabels, wording);
   const kinds = hostKinds.filter((kind) => runs.some(({ hosts }) => hosts === kind));
   return inList(
@@ -105,8 +144,10 @@ export function describeSiteTests(
 ): string {
   const t = useLabels(testLabels, wording);
   const passed = pages.filter((page) => page.passed > 0 && page.passed === page.tests.length);
-  const holding = pages.filter(({ verdict }) => verdict === 'passed').length;
-  const outdated = passed.length - holding;
+  const outdated = passed.filter(({ verdict }) => verdict === 'outdated').length;
+  const changed = passed.filter(
+    ({ verdict, changes }) => verdict === 'passed' && changes.length > 0,
+  ).length;
   const tests = [...new Set(pages.flatMap((page) => page.tests))];
   return [
     t('figures.pages', {
@@ -114,8 +155,9 @@ export function describeSiteTests(
       passed: passed.length,
       system: system ?? t('tests.system'),
     }),
-    outdated > 0 &&
-      t(holding > 0 ? 'figures.outdated' : 'figures.allOutdated', { outdated, holding }),
+    outdated > 0 && t('figures.edited', { count: outdated }),
+    changed > 0 &&
+      t(changed === passed.length ? 'figures.allChanged' : 'figures.changed', { count: changed }),
     ...describeScenarios(tests, wording),
   ]
     .filter(Boolean)
@@ -125,16 +167,12 @@ export function describeSiteTests(
 /** Each kind of host has its own sentence, the most frequent first, because the others often repeat its faults. */
 function describeScenarios(tests: readonly TestResult[], wording: Wording): readonly string[] {
   const t = useLabels(testLabels, wording);
-  const byHosts = Map.groupBy(tests, ({ runs }) => describeHosts(runs.slice(0, 1), wording));
-  return [...byHosts]
-    .map(([hosts, own]) => ({ hosts, causes: listCauses(own) }))
-    .filter(({ causes }) => causes.length > 0)
-    .toSorted((a, b) => b.causes.length - a.causes.length)
-    .map(({ hosts, causes }, index) =>
-      t(index === 0 ? 'figures.scenarios' : 'figures.further', {
-        count: causes.length,
-        hosts: hosts && ` ${hosts}`,
-        ends: countEnds(causes, wording),
-      }),
-    );
+  return groupCausesByHosts(tests).map(({ hosts, causes }, index) => {
+    const where = describeHosts([{ hosts }], wording);
+    return t(index === 0 ? 'figures.scenarios' : 'figures.further', {
+      count: causes.length,
+      hosts: where && ` ${where}`,
+      ends: countEnds(causes, wording),
+    });
+  });
 }

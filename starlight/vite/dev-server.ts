@@ -7,6 +7,7 @@ import {
   allSteps,
   checkRunbook,
   createOutputFolder,
+  findRepository,
   formatDiagnostic,
   localRecordFolder,
   pagePath,
@@ -19,6 +20,7 @@ import { behindEvent } from '../data/loaded-text.ts';
 import type { Project } from '../project.ts';
 import { escapeHtml } from '../text/html.ts';
 import { type CollectionSchema, checkFrontMatter } from './front-matter.ts';
+import type { LiveResults } from './live-results.ts';
 import { recordModule, settingsModule } from './virtual-modules.ts';
 
 type Server = HookParameters<'astro:server:setup'>['server'];
@@ -95,31 +97,42 @@ export function mistakesIn(
     .join('\n\n');
 }
 
-/** `record` is the plugin's option. */
+/** An editor or git often writes several files at once. */
+const settleMs = 200;
+
 export function reloadOnChanges(
   server: Server,
   { root, folder, alerts, configFolder }: Project,
-  record: string | undefined,
+  results: LiveResults,
 ): void {
   const localRecord = resolve(configFolder, localRecordFolder);
   const drills = resolve(root, drillsPath);
   const watched = [localRecord, dirname(drills)];
   // The watcher would miss the first file of a new folder.
   for (const each of watched) createOutputFolder(each);
-  server.watcher.add(watched);
+  // The inputs of the tests may be anywhere in the repository, of which the site is only one folder.
+  server.watcher.add([...watched, findRepository(configFolder) ?? configFolder]);
   const shown = [
-    join(localRecord, '*.json'),
     drills,
     join(folder, '**/*.md'),
-    ...(record === undefined ? [] : [resolve(root, record)]),
     ...alerts.map((pattern) => resolve(configFolder, pattern)),
   ];
   const environments = Object.values(server.environments);
+  const reload = (): void => {
+    for (const { hot } of environments) hot.send({ type: 'full-reload' });
+  };
+  const reloadIfJudgedAnew = async (): Promise<void> => {
+    if (server.ws.clients.size > 0 && (await results.haveChanged())) reload();
+  };
+  let timer: NodeJS.Timeout | undefined;
   server.watcher.on('all', (_, file) => {
-    const isShown = shown.some((pattern) => matchesGlob(file, pattern));
-    // Any other file of the project may be an input of a test, except for what tools write into hidden folders.
-    if (isShown || !/^\.[^./]/.test(relative(root, file))) forgetData(server);
-    if (isShown) for (const { hot } of environments) hot.send({ type: 'full-reload' });
+    // Astro writes there whenever it has loaded a page.
+    if (file.startsWith(join(root, '.astro'))) return;
+    results.forget();
+    forgetData(server);
+    if (shown.some((pattern) => matchesGlob(file, pattern))) return reload();
+    clearTimeout(timer);
+    timer = setTimeout(reloadIfJudgedAnew, settleMs).unref();
   });
   // Vite can keep a module although it was invalidated, if a request was under way. A reload drops all of them.
   for (const { hot, name } of environments)

@@ -1,8 +1,7 @@
 // Passes the plugin's options to routes and components. virtual.d.ts has the types of these modules.
 
-import { relative, resolve } from 'node:path';
-import { readResults, removeBase } from '../../runner/index.ts';
-import { publishResults } from '../data/published-output.ts';
+import { resolve } from 'node:path';
+import { removeBase } from '../../runner/index.ts';
 import type { Options } from '../options.ts';
 import { ownFile } from '../own-file.ts';
 import type { Project } from '../project.ts';
@@ -22,17 +21,8 @@ export type Settings = Site &
 export const settingsModule = '\0virtual:runbooks/settings';
 export const recordModule = '\0virtual:runbooks/record';
 
-/** The runner takes its paths from the config's folder, and the plugin's options from the project. */
-function readSiteResults({ root, folder, configFolder }: Site, record: string | undefined) {
-  return readResults(
-    relative(configFolder, folder) || '.',
-    { cwd: configFolder, env: process.env },
-    record && relative(configFolder, resolve(root, record)),
-  );
-}
-
-/** A plugin for Vite. */
-export function virtualModules(options: Options, site: Site) {
+/** A plugin for Vite. `readResults` resolves to JSON. */
+export function virtualModules(options: Options, site: Site, readResults: () => Promise<string>) {
   const { shippedDrills, llms, alertDetails, statusDetails, escalation, groups, offline } = options;
   const locate = (link: string | undefined) =>
     link && site.layout.linksHaveBase ? (removeBase(site.base, link) ?? link) : link;
@@ -84,8 +74,7 @@ export function virtualModules(options: Options, site: Site) {
     async load(id: string) {
       if (id !== recordModule) return modules.get(id);
       // Judging happens here, because code that Vite has bundled cannot find the worker that runs jq.
-      const results = await readSiteResults(site, options.record);
-      const json = JSON.stringify(publishResults(results, site.hasExamples));
+      const json = await readResults();
       return `export const results = JSON.parse(${JSON.stringify(json)});`;
     },
   };

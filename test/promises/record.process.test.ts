@@ -1,5 +1,5 @@
-// Whenever a full run fails, no shortcut exits with 0, and the site does not say "passed". `SEED=7` repeats one round of
-// edits, and `SCHEDULES=1000` makes that many.
+// Whenever a full run fails, no shortcut exits with 0, and the site does not say that today's files have passed.
+// `SEED=7` repeats one round of edits, and `SCHEDULES=1000` makes that many.
 import { appendFileSync, chmodSync, cpSync, globSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -11,7 +11,7 @@ import { summarizePage } from '../../starlight/data/page-summary.ts';
 import { cliEnvironment } from '../runner/cli/run-cli.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { scheduleSeeds } from '../support/seeds.ts';
-import { describeProject, edits } from './record/project.ts';
+import { describeProject, edits, programs } from './record/project.ts';
 
 /** The commands run in this process, because a thousand rounds would spend most of their time starting Node. */
 async function runbook({ folder, env }, words) {
@@ -24,7 +24,9 @@ async function runbook({ folder, env }, words) {
   };
   const exitCode = await cli(words.split(' '), {
     ...{ stdin: { isTerminal: false }, stdout: output, stderr: output },
-    ...{ cwd: folder, env: { ...cliEnvironment, ...env }, signal: new AbortController().signal },
+    cwd: folder,
+    env: { ...cliEnvironment, PROJECT: folder, ...env },
+    signal: new AbortController().signal,
   });
   process.chdir(import.meta.dirname);
   const printed = texts.join('');
@@ -49,9 +51,10 @@ async function copy({ folder, env }) {
   return { folder: other, env: { ...env } };
 }
 
-async function recordProject(recordOutput) {
-  const project = { folder: await scratchFolder(describeProject({ recordOutput })), env: {} };
-  chmodSync(join(project.folder, 'bin/tool'), 0o755);
+async function recordProject({ recordOutput = true, declaresInputs = true } = {}) {
+  const files = describeProject({ recordOutput, declaresInputs });
+  const project = { folder: await scratchFolder(files), env: {} };
+  for (const name of programs) chmodSync(join(project.folder, name), 0o755);
   await git(project, 'init', '--quiet', '--template=');
   for (const words of ['run docs --reuse --report .runbook/all.json', 'record .runbook/all.json']) {
     const { exitCode, printed } = await runbook(project, words);
@@ -91,12 +94,19 @@ const otherCommands = [
 
 const shortcuts = ['judge docs', 'run docs --changed HEAD', 'run docs --reuse'];
 
-async function listPassedPages({ folder, env }) {
+async function summarizePages({ folder, env }) {
   const results = await readResults('docs', { cwd: folder, env });
-  return globSync('docs/*.md', { cwd: folder }).filter((path) => {
+  return globSync('docs/*.md', { cwd: folder }).map((path) => {
     const { runbook: page } = parseRunbook({ path, text: readFileSync(join(folder, path)) });
-    return summarizePage(results, page).verdict === 'passed';
+    return summarizePage(results, page);
   });
+}
+
+/** Returns the pages of which the site says that they have passed, and that nothing has changed since. */
+async function listPassedPages(project) {
+  return (await summarizePages(project))
+    .filter(({ verdict, changes }) => verdict === 'passed' && changes.length === 0)
+    .map(({ file }) => file);
 }
 
 async function makeEdits(start, random) {
@@ -122,14 +132,17 @@ async function runFully(project) {
   return runbooks.filter(({ outcome }) => outcome !== 'pass').map(({ file }) => file);
 }
 
-const seeds = scheduleSeeds(12, 200);
+const seeds = scheduleSeeds(16, 200);
 
 test('no shortcut passes what a full run fails', { timeout: seeds.length * 30_000 }, async () => {
-  const starts = [await recordProject(true), await recordProject(false)];
+  const starts = [];
+  for (const declaresInputs of [true, false])
+    for (const recordOutput of [true, false])
+      starts.push(await recordProject({ recordOutput, declaresInputs }));
   let failing = 0;
   for (const seed of seeds) {
     const random = createSeededRandom(seed);
-    const { project, story } = await makeEdits(starts[seed % 2], random);
+    const { project, story } = await makeEdits(starts[seed % starts.length], random);
     const failed = await runFully(project);
     if (failed === undefined) continue;
     failing += 1;
@@ -150,19 +163,51 @@ test('no shortcut passes what a full run fails', { timeout: seeds.length * 30_00
   if (seeds.length > 1) expect(failing).toBeGreaterThan(seeds.length / 4);
 });
 
-test('in another folder and after an edit of prose, every shortcut passes without a run', async () => {
-  const project = await copy(await recordProject(true));
-  appendFileSync(join(project.folder, 'docs/down.md'), 'More prose.\n');
-  expect(await listPassedPages(project)).toEqual(
-    expect.arrayContaining(['docs/down.md', 'docs/greet.md']),
-  );
-  expect((await runbook(project, 'judge docs')).exitCode).toBe(0);
-  for (const words of shortcuts.slice(1)) {
-    const { exitCode, printed } = await runbook(project, `${words} --json`);
-    const executed = JSON.parse(printed).runbooks.filter(({ reused }) => !reused);
-    expect([exitCode, executed]).toEqual([0, []]);
-  }
-});
+const kindsOfProject = [
+  ['with', true],
+  ['without', false],
+];
+
+test.for(kindsOfProject)(
+  '%s declared inputs, every shortcut passes without a run in another folder and after an edit of prose',
+  async ([, declaresInputs]) => {
+    const project = await copy(await recordProject({ declaresInputs }));
+    appendFileSync(join(project.folder, 'docs/down.md'), 'More prose.\n');
+    expect(await listPassedPages(project)).toEqual(
+      expect.arrayContaining(['docs/down.md', 'docs/greet.md']),
+    );
+    expect((await runbook(project, 'judge docs')).exitCode).toBe(0);
+    for (const words of shortcuts.slice(1)) {
+      const { exitCode, printed } = await runbook(project, `${words} --json`);
+      const executed = JSON.parse(printed).runbooks.filter(({ reused }) => !reused);
+      expect([exitCode, executed]).toEqual([0, []]);
+    }
+  },
+);
+
+test.for(kindsOfProject)(
+  '%s declared inputs, a comment in a script outdates no page, and every shortcut wants the same runs',
+  async ([, declaresInputs]) => {
+    const project = await recordProject({ declaresInputs });
+    appendFileSync(join(project.folder, 'scripts/status.sh'), '# A comment.\n');
+    await commit(project);
+    const pages = await summarizePages(project);
+    expect(pages.map(({ verdict, changes }) => [verdict, changes])).toEqual(
+      pages.map(() => ['passed', ['files']]),
+    );
+    const judged = await runbook(project, 'judge docs --json');
+    const due = JSON.parse(judged.printed).mustRun.map(({ run }) => run);
+    expect([judged.exitCode, due.length]).toEqual([3, 4]);
+    for (const words of shortcuts.slice(1)) {
+      const other = await copy(project);
+      await runbook(other, `${words} --report report.json`);
+      const { runbooks } = JSON.parse(readFileSync(join(other.folder, 'report.json'), 'utf8'));
+      const executed = runbooks.filter(({ reused }) => !reused);
+      expect(executed.map((run) => (run.scenario ?? run).file)).toEqual(due);
+      expect((await runbook(other, 'judge docs')).exitCode).toBe(0);
+    }
+  },
+);
 
 test('every command is known here', async () => {
   const { printed } = await runbook({ folder: '/', env: {} }, '--help');
@@ -173,7 +218,7 @@ test('every command is known here', async () => {
 test.for(testRuns)(
   'a failure in `%s` outranks the committed pass, whatever its cause',
   async (words) => {
-    const project = await recordProject(true);
+    const project = await recordProject();
     expect((await runbook({ ...project, env: { UNDECLARED: ' too' } }, words)).exitCode).not.toBe(
       0,
     );

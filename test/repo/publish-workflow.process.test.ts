@@ -44,7 +44,7 @@ test('changes count from the last commit that has passed, and not from the push 
   const { push, shell } = await createRepository();
   const { stdout: first } = await shell('git rev-parse first');
   const answer = `case "$*" in *'--status success'*) git rev-parse first ;; *) git rev-parse second ;; esac`;
-  expect(await push(answer)).toContain(`--strict --changed ${first} --shard 1/8`);
+  expect(await push(answer)).toContain(`--strict --changed ${first} --sample 8m --shard 1/8`);
 });
 
 test.for([

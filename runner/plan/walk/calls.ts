@@ -72,7 +72,8 @@ function resolveArgument(draft: Draft, parameter: Parameter, file: string): Argu
   if (ambiguity !== undefined) return `${ambiguity}; choose with \`--param ${name}=VALUE\``;
   const value = given ?? labelled ?? parameter.default;
   if (value === undefined) return `\`${file}\` needs a value for \`${name}\``;
-  const refused = refuseValue(parameter, value);
+  const isStandIn = draft.program.source.isStandIn?.(value) === true;
+  const refused = isStandIn ? undefined : refuseValue(parameter, value);
   if (refused !== undefined) return `${refused} (a parameter of \`${file}\`)`;
   if (given !== null) return { name, value };
   return { name, value, source: labelled === undefined ? 'default' : 'label' };

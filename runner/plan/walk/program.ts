@@ -15,6 +15,8 @@ export interface ProgramSource {
   readonly parameters: readonly string[];
   /** Secret parameters stay in the reader's shell, and are not handed on. */
   readonly omitsSecrets?: boolean;
+  /** Whether a value only stands for one that was valid, as a masked one does in a record. Default: none does. */
+  readonly isStandIn?: (value: string) => boolean;
   /** The step at which the main path goes on if a row ends the page above it. */
   readonly rollbackFrom?: string | undefined;
   /** The main path of an earlier run, whose changes are undone after `steps`. */

@@ -43,7 +43,7 @@ export interface RunbookConfig {
   readonly drill?: DrillConfig;
   /** Whether `run` reuses the verdict of a run that passed, if nothing that it depends on has changed. Default false. */
   readonly reuse?: boolean;
-  /** What a verdict depends on besides the steps of the page and its fixture, and the parameters. Default: nothing. */
+  /** What a verdict depends on besides the steps of the page and its fixture, and the parameters. Default: every file that git does not ignore, and no variable. */
   readonly inputs?: InputsConfig;
   /** The commands of your own programs, each with its options, such as `{ 'tool drain <node>': ['--within <time>'] }`, or a module that exports such a table as `commands`. `check` compares every call on a page with it. Default: none. */
   readonly usage?: CommandTable | string;
@@ -121,7 +121,7 @@ export interface DrillConfig {
 }
 
 export interface InputsConfig {
-  /** Files, folders or patterns, relative to the config file. Each must match a file. Default: none. */
+  /** Files, folders or patterns, relative to the config file. Each must match a file. Default: every file that git does not ignore, apart from pages and the runner's outputs. */
   readonly files?: readonly string[];
   /** Names of environment variables. Default: none. */
   readonly env?: readonly string[];

@@ -12,19 +12,29 @@ import type { OpenedPages } from '../pages/open-pages.ts';
 import { checkUntested } from '../pages/untested.ts';
 import { planPage } from '../runs/plan-page.ts';
 
-/** `record` is the pattern of the committed files. */
+interface RecordPlace {
+  /** The pattern of the committed files. */
+  readonly record: string | undefined;
+  readonly root: string;
+}
+
+/** Returns what the committed record and the checkout's own have, unmerged. `tests` limits what is read of the latter. */
+export function readBothRecords({ record, root }: RecordPlace, tests?: readonly string[]) {
+  const committed = readRecords(record ?? defaultRecord, root);
+  const runs: readonly LocalRun[] = [
+    ...committed.flatMap((file) => file.runs),
+    ...readLocalRecord(root, tests),
+  ];
+  return { runs, pages: committed.flatMap((file) => file.pages) };
+}
+
 export function judgePlans(
   plans: readonly Plan[],
-  { record, root }: { readonly record: string | undefined; readonly root: string },
+  place: RecordPlace,
   question: Question,
 ): readonly JudgedTest[] {
-  const committed = readRecords(record ?? defaultRecord, root);
   const tests = plans.map((plan) => nameTestOf(plan, question.locate));
-  const runs = mergeRuns<LocalRun>(
-    committed.flatMap((file) => file.runs),
-    readLocalRecord(root, tests),
-  );
-  return judgeRecord(plans, runs, question);
+  return judgeRecord(plans, mergeRuns([], readBothRecords(place, tests).runs), question);
 }
 
 export function findRecordPlace({ config, folder }: LoadedConfig) {

@@ -41,6 +41,7 @@ export class OpenedRecord {
   readonly #before: Snapshot;
   readonly #environment: Readonly<Record<string, string>>;
   readonly #notes = new Set<string>();
+  #hasJudged = false;
 
   /** Reads the inputs now, before a run can change them. Runs on a target are no tests, and are never kept. */
   static async open(settings: LoadedConfig, plans: readonly Plan[], use: RecordUse, io: Io) {
@@ -68,6 +69,7 @@ export class OpenedRecord {
   judge(): readonly JudgedTest[] {
     const { surroundingsOf, problem } = this.#before;
     if (problem !== undefined) throw problem;
+    this.#hasJudged = true;
     const locate = createLocator(this.#settings.folder, this.#io.cwd);
     const question = { locate, surroundingsOf, isForPlan: true };
     return judgePlans(this.#plans, findRecordPlace(this.#settings), question);
@@ -125,13 +127,19 @@ export class OpenedRecord {
     const before = this.#before.surroundingsOf(plan);
     const isSteady = isSame(before, this.#look([plan]).surroundingsOf(plan));
     const problem = isSteady ? this.#before.problem?.message : 'An input changed during the run';
-    if (problem !== undefined)
+    if (problem !== undefined && this.#isRelied())
       this.#notes.add(`${problem}, so the record cannot tell whether it holds`);
     return describeInputs(plan, [report.file, ...Object.keys(report.linked ?? {})], {
       ...before,
       files: isSteady ? before.files : undefined,
       commands: keepCalled(before.commands, plan, report),
     });
+  }
+
+  /** Many pages write into the caller's folder. That matters only to a caller who relies on the record. */
+  #isRelied(): boolean {
+    const { inputs, record, site } = this.#settings.config;
+    return this.#hasJudged || (inputs ?? record ?? site) !== undefined;
   }
 
   #describeSystem(): string {

@@ -17,6 +17,7 @@ import type { Io } from '../../system/io.ts';
 import { version } from '../../system/version.ts';
 import { loadCommandTable } from '../config/command-table.ts';
 import type { LoadedConfig } from '../config/config.ts';
+import { digestUndeclared } from './undeclared-files.ts';
 
 export interface Snapshot {
   readonly surroundingsOf: (plan: Plan) => Surroundings;
@@ -112,9 +113,16 @@ function digestFiles(plans: readonly Plan[], { settings, table, digests, cwd }: 
   );
   // The folders above a checkout differ from one computer to the next, so those without such files do not count.
   const none = digests.digest([]);
-  const filesOf = (plan: Plan): string => {
+  const undeclared =
+    config.inputs?.files === undefined
+      ? digestUndeclared(plans, settings, cwd, digestShared)
+      : undefined;
+  const filesOf = (plan: Plan): string | undefined => {
     const own = new Set(listAbove(plan).map((above) => ofTests.get(above)));
-    return digest([shared, [...own].filter((each) => each !== none)]);
+    const parts = [shared, [...own].filter((each) => each !== none)];
+    if (undeclared === undefined) return digest(parts);
+    const ofProject = undeclared.get(plan);
+    return ofProject && digest([...parts, ofProject]);
   };
   const commands = byCommand.map(([name, files]) => [name, digests.digest(files)]);
   return { commands: Object.fromEntries(commands), filesOf };

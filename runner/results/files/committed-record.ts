@@ -5,13 +5,12 @@ import { globSync } from 'glob';
 import { UserError } from '../../errors.ts';
 import { withFileLock } from '../../system/file-lock.ts';
 import { prepareReport, writeReport } from '../../system/write-report.ts';
-import type { RecordedRun } from '../record/format.ts';
-import { mergeRuns } from '../record/merge.ts';
-import { formatRecord, parseRecord } from '../record/record-file.ts';
+import type { PageHistory, RecordedRun, StoredRecord } from '../record/format.ts';
+import { mergePageHistories, mergeRuns } from '../record/merge.ts';
+import { formatRecord, parseStoredRecord } from '../record/record-file.ts';
 
-export interface RecordFile {
+export interface RecordFile extends StoredRecord {
   readonly path: string;
-  readonly runs: readonly RecordedRun[];
 }
 
 /** The file of a project whose config names none. */
@@ -23,7 +22,7 @@ export function findRecords(pattern: string, root: string): readonly string[] {
 }
 
 export function readRecords(pattern: string, root: string): readonly RecordFile[] {
-  return findRecords(pattern, root).map((path) => ({ path, runs: readRuns(path, root) }));
+  return findRecords(pattern, root).map((path) => ({ path, ...readRecord(path, root) }));
 }
 
 /** Resolves to all runs that the file has afterward, which are none of a deleted page. Their paths start at `root`. */
@@ -31,12 +30,16 @@ export function addToRecord(
   path: string,
   runs: readonly RecordedRun[],
   root: string,
+  pages: readonly PageHistory[] = [],
 ): Promise<readonly RecordedRun[]> {
   prepareReport(path, '--out');
   return withFileLock(path, () => {
-    const earlier = existsSync(path) ? readRuns(path, root) : [];
-    const merged = mergeRuns(earlier, runs).filter((run) => hasFiles(run, root));
-    writeReport(path, formatRecord(merged));
+    const earlier = existsSync(path) ? readRecord(path, root) : { runs: [], pages: [] };
+    const merged = mergeRuns(earlier.runs, runs).filter((run) => hasFiles(run, root));
+    const histories = mergePageHistories([...earlier.pages, ...pages]).filter(({ page }) =>
+      existsSync(resolve(root, page)),
+    );
+    writeReport(path, formatRecord(merged, histories));
     return merged;
   });
 }
@@ -45,10 +48,10 @@ export function hasFiles({ file, scenario }: RecordedRun, root: string): boolean
   return [file, scenario?.file ?? file].every((path) => existsSync(resolve(root, path)));
 }
 
-function readRuns(path: string, root: string): readonly RecordedRun[] {
+function readRecord(path: string, root: string): StoredRecord {
   const text = readFileSync(path, 'utf8');
   try {
-    return parseRecord(relative(root, path), text);
+    return parseStoredRecord(relative(root, path), text);
   } catch (error) {
     throw new UserError((error as Error).message);
   }

@@ -1,19 +1,12 @@
 // Finds the files that runs depend on, and digests them by their content.
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, realpathSync, type Stats, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { globSync } from 'glob';
 import { UserError } from '../../errors.ts';
+import { toolLeftovers } from '../../system/project-files.ts';
 import { stateFolder } from '../../system/state-folder.ts';
-
-/** What tools leave below a declared folder, and what differs from one computer to the next. */
-const skippedNames: ReadonlySet<string> = new Set([
-  '.git',
-  'node_modules',
-  '__pycache__',
-  '.DS_Store',
-  stateFolder,
-]);
+import { isRecordOrReport } from './own-outputs.ts';
 
 /** Returns the files that a path or pattern means, which is relative to `root`. */
 export function listFiles(pattern: string, root: string): readonly string[] {
@@ -62,12 +55,15 @@ function listBelow(path: string, above: readonly string[]): readonly string[] {
   const real = realpathSync(path);
   if (above.includes(real)) return [];
   return readdirSync(path, { withFileTypes: true })
-    .filter(({ name }) => !skippedNames.has(name))
+    .filter(({ name }) => !toolLeftovers.has(name))
     .flatMap((entry) => {
       const below = `${path}/${entry.name}`;
       return entry.isFile() ? below : listBelow(below, [...above, real]);
     });
 }
+
+/** Every run waits for the digests, so a larger file counts by its size and time, which differ in another checkout. */
+const bytesRead = 64 * 1024 * 1024;
 
 /** Reads a file again only after it has been written. */
 export class FileDigests {
@@ -85,22 +81,32 @@ export class FileDigests {
   }
 
   #digestOne(file: string): string {
-    const { size, mtimeMs, ctimeMs, mode } = statSync(file);
-    const version = `${size} ${mtimeMs} ${ctimeMs}`;
+    const found = existsSync(file) ? statSync(file) : undefined;
+    if (found?.isDirectory()) return this.digest(listBelow(file, []));
+    // Git also lists deleted files, and links that lead nowhere.
+    if (!found?.isFile()) return '';
+    const version = `${found.size} ${found.mtimeMs} ${found.ctimeMs}`;
     const known = this.#known.get(file);
     if (known?.version === version) return known.digest;
-    const content = readFileSync(file);
-    const facts = JSON.stringify([relative(this.#root, file), (mode & 0o100) !== 0]);
-    const digest = isTestedPage(file, content)
-      ? ''
-      : createHash('sha256').update(facts).update(content).digest('hex');
+    const content = found.size > bytesRead ? Buffer.from(version) : readFileSync(file);
+    const digest = this.#digestContent(file, found, content);
     this.#known.set(file, { version, digest });
     return digest;
   }
+
+  #digestContent(file: string, { mode }: Stats, content: Buffer): string {
+    if (isTestedPage(file, content) || isRecordOrReport(content)) return '';
+    const facts = JSON.stringify([relative(this.#root, file), (mode & 0o100) !== 0]);
+    return createHash('sha256').update(facts).update(content).digest('hex');
+  }
 }
 
-export function isTestedPage(file: string, content: Buffer): boolean {
-  if (!/\.(?:mdx?|markdown)$/i.test(file)) return false;
+export function isMarkdown(file: string): boolean {
+  return /\.(?:mdx?|markdown)$/i.test(file);
+}
+
+function isTestedPage(file: string, content: Buffer): boolean {
+  if (!isMarkdown(file)) return false;
   const [frontMatter = ''] = /^\uFEFF?---\r?\n.*?\n---/s.exec(`${content}`) ?? [];
   return /^(?:runbook|fixture|scenario):/m.test(frontMatter);
 }

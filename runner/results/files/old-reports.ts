@@ -3,6 +3,7 @@
 import { lstatSync, readFileSync, rmSync, statSync, truncateSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { HostTrouble } from '../../errors.ts';
+import { listReportFiles } from './report-choices.ts';
 import type { ReporterChoice } from './reporter-option.ts';
 
 export interface OldReport {
@@ -34,8 +35,7 @@ export function removeOldReports(reports: readonly OldReport[]): void {
 
 /** At the start of a run, which may be killed before it can write them. */
 export function removeReports(choices: readonly ReporterChoice[], cwd: string): void {
-  const paths = choices.flatMap(({ file }) => (file === undefined ? [] : resolve(cwd, file)));
-  for (const path of paths) if (versionOf(path) !== undefined) remove(path);
+  for (const path of listReportFiles(choices, cwd)) if (versionOf(path) !== undefined) remove(path);
 }
 
 /** Undefined unless it is a file with content. `/dev/stdout` may lead to the caller's log. */

@@ -25,6 +25,14 @@ export function chosenReporters(
   return chooseReporters(all, io.cwd);
 }
 
+/** Returns the absolute paths of the files that the reporters write. */
+export function listReportFiles(
+  choices: readonly ReporterChoice[],
+  cwd: string,
+): readonly string[] {
+  return choices.flatMap(({ file }) => (file === undefined ? [] : resolve(cwd, file)));
+}
+
 /** Checks the output files before the run, so that a long run cannot end without its report. */
 export async function prepareReports(
   choices: readonly ReporterChoice[],

@@ -1,27 +1,44 @@
-// Chooses among the runs that could meet a list of needs. Pure.
+// Orders tests so that any first part of the list is a good sample of them. Pure.
 
-/** Something that any one of these runs would prove. */
-export type Need<Run> = ReadonlySet<Run>;
+export interface Candidate {
+  /** The steps and rows that it takes. */
+  readonly places: ReadonlySet<string>;
+  readonly cost: number;
+}
 
-/** Takes the run that meets the most needs for its cost, again and again, until all are met. */
-export function orderByGain<Run>(
-  needs: readonly Need<Run>[],
-  costOf: (run: Run) => number,
-): readonly Run[] {
-  const order: Run[] = [];
-  let open = needs;
-  while (open.length > 0) {
-    const best = findBest(open, costOf);
-    order.push(best);
-    open = open.filter((runs) => !runs.has(best));
+/**
+ * Takes the candidate with the most new places for its cost, again and again. Once all places are taken, those that are
+ * left start over. `taken` are the places that other tests have already.
+ */
+export function orderByCoverage<Test extends Candidate>(
+  tests: readonly Test[],
+  taken: Iterable<string>,
+): readonly Test[] {
+  const order: Test[] = [];
+  const left = new Set(tests);
+  let covered = new Set(taken);
+  while (left.size > 0) {
+    const best = findBest(left, covered);
+    if (best !== undefined) {
+      order.push(best);
+      left.delete(best);
+      for (const place of best.places) covered.add(place);
+    } else if (covered.size > 0) covered = new Set();
+    else return [...order, ...left];
   }
   return order;
 }
 
-function findBest<Run>(open: readonly Need<Run>[], costOf: (run: Run) => number): Run {
-  const gains = new Map<Run, number>();
-  for (const runs of open)
-    for (const run of runs) gains.set(run, (gains.get(run) ?? 0) + 1 / costOf(run));
-  const [best] = [...gains].reduce((one, other) => (other[1] > one[1] ? other : one));
+/** Undefined if none has a new place. */
+function findBest<Test extends Candidate>(
+  tests: Iterable<Test>,
+  covered: ReadonlySet<string>,
+): Test | undefined {
+  let best: Test | undefined;
+  let bestGain = 0;
+  for (const test of tests) {
+    const gain = test.places.difference(covered).size / test.cost;
+    if (gain > bestGain) [best, bestGain] = [test, gain];
+  }
   return best;
 }

@@ -4,12 +4,26 @@ import { proofs } from '../../model/audit.ts';
 import { runEnds } from '../../model/report.ts';
 import { inputsSchema, traceSchema } from '../report/trace-schema.ts';
 
-const outcome = z.enum(['pass', 'fail', 'error', 'skip']);
+export const outcomeSchema = z.enum(['pass', 'fail', 'error', 'skip']);
+
+const pastResult = z.object({
+  startedAt: z.iso.datetime(),
+  commit: z.string().optional(),
+  outcome: outcomeSchema,
+  /** It passed after a failure, although nothing had changed. */
+  isFlaky: z.literal(true).optional(),
+});
+
+/** The results that release 0.3.0 kept for a page as a whole, so that they belong to none of its tests. */
+export const pageHistorySchema = z.object({
+  page: z.string(),
+  history: z.array(pastResult).readonly(),
+});
 
 const step = z.object({
   id: z.string(),
   /** Absent: it passed. */
-  outcome: outcome.optional(),
+  outcome: outcomeSchema.optional(),
   ms: z.number().min(0),
   /** Index of the row that matched. */
   row: z.int().min(0).optional(),
@@ -34,7 +48,7 @@ export const recordedRunSchema = z.object({
   scenario: z
     .object({ file: z.string(), title: z.string(), alert: z.string().optional() })
     .optional(),
-  outcome,
+  outcome: outcomeSchema,
   /** Absent: it passed. The step may be one of the fixture or the scenario. The reason may quote output. */
   failure: z
     .object({ file: z.string(), step: z.string().optional(), reason: z.string().optional() })
@@ -66,10 +80,20 @@ export const recordedRunSchema = z.object({
   inputs: inputsSchema.optional(),
   /** Absent: it did not pass, or cannot be replayed. */
   trace: traceSchema.optional(),
+  /** The results of the test's earlier runs, the newest first. Of several runs of a test, only the newest has them. */
+  history: z.array(pastResult).readonly().optional(),
 });
 
 export type RecordedRun = z.infer<typeof recordedRunSchema>;
 export type RecordedStep = z.infer<typeof step>;
+export type PastResult = z.infer<typeof pastResult>;
+export type PageHistory = z.infer<typeof pageHistorySchema>;
+
+/** What a committed file holds. */
+export interface StoredRecord {
+  readonly runs: readonly RecordedRun[];
+  readonly pages: readonly PageHistory[];
+}
 
 /** Names the scenario, or the page that has run by itself. */
 export function nameTest(run: {
@@ -80,6 +104,6 @@ export function nameTest(run: {
 }
 
 /** Only finished runs are recorded, so `skip` means that the page itself marks some of its steps with `skip=`. */
-export function isRecordedPass({ outcome }: RecordedRun): boolean {
+export function isRecordedPass({ outcome }: Pick<RecordedRun, 'outcome'>): boolean {
   return outcome === 'pass' || outcome === 'skip';
 }

@@ -82,10 +82,7 @@ export function listDifferences(one: Digests = {}, other: Digests = {}): readonl
 const changes: Readonly<Record<ProjectInput, StaleReason>> = {
   runner: { kind: 'runner', message: 'Another version of the runner has run it' },
   config: { kind: 'config', message: 'The config, or `local` or `tags` of the page, has changed' },
-  files: {
-    kind: 'files',
-    message: 'A file of `path`, of `inputs.files`, or beside a fixture or scenario has changed',
-  },
+  files: { kind: 'files', message: 'A program or another input file has changed' },
   fixture: { kind: 'fixture', message: 'The fixture has changed' },
   scenario: { kind: 'scenario', message: 'The scenario has changed' },
   frame: {
@@ -99,6 +96,18 @@ const unknown: StaleReason = {
   kind: 'unknown',
   message: 'The record does not say which files the run has depended on',
 };
+
+const unknownFiles: StaleReason = {
+  kind: 'unknown-files',
+  message:
+    'A file changed during the run, or not all files could be read. Let git ignore what tests write, or name their inputs in `inputs.files`',
+};
+
+function listUnknown(known: readonly ProjectInput[]): readonly StaleReason[] {
+  const missing = projectInputs.filter((name) => !known.includes(name));
+  if (missing.length === 0) return [];
+  return missing.every((name) => name === 'files') ? [unknownFiles] : [unknown];
+}
 
 /** Compares the project's inputs. What the caller has given is not among them. */
 export function listChangedInputs(
@@ -114,6 +123,6 @@ export function listChangedInputs(
       .filter((name) => recorded?.project[name] !== today?.project[name])
       .map((name) => changes[name]),
     ...commands,
-    ...(known.length < projectInputs.length ? [unknown] : []),
+    ...listUnknown(known),
   ];
 }

@@ -1,5 +1,6 @@
 // Says which runs a record keeps when it gets others. Pure.
-import { isRecordedPass, nameTest, type RecordedRun } from './format.ts';
+import { isRecordedPass, nameTest, type PageHistory, type RecordedRun } from './format.ts';
+import { attachHistory, joinResults } from './history.ts';
 import { isVariable, listChangedInputs, listDifferences } from './inputs.ts';
 
 /** The newer run decides, whichever list has it. Of two copies of one run, the added one stays. */
@@ -12,12 +13,29 @@ export function mergeRuns<Run extends RecordedRun>(
   );
   // A scenario may have moved to another page.
   const byTest = Map.groupBy(oldestFirst, (run) => run.scenario?.file ?? nameTest(run));
-  return [...byTest.values()].flatMap((runs) => runs.reduce(addRun<Run>, []));
+  return [...byTest.values()].flatMap(mergeTest);
 }
 
-function addRun<Run extends RecordedRun>(kept: readonly Run[], run: Run): readonly Run[] {
-  const before = kept.findLast((each) => hasSameValues(each, run));
-  return [...kept.filter((each) => !replaces(run, each)), before ? inherit(run, before) : run];
+/** `runs` are those of one test, the oldest first. */
+function mergeTest<Run extends RecordedRun>(runs: readonly Run[]): readonly Run[] {
+  let kept: readonly Run[] = [];
+  const seen: Run[] = [];
+  for (const added of runs) {
+    const before = kept.findLast((each) => hasSameValues(each, added));
+    const run = before ? inherit(added, before) : added;
+    kept = [...kept.filter((each) => !replaces(run, each)), run];
+    seen.push(run);
+  }
+  return attachHistory(kept, seen);
+}
+
+/** Returns one history for each page, in the order of their paths. */
+export function mergePageHistories(histories: readonly PageHistory[]): readonly PageHistory[] {
+  const byPage = Map.groupBy(histories, ({ page }) => page);
+  return [...byPage.keys()].toSorted().map((page) => ({
+    page,
+    history: joinResults((byPage.get(page) ?? []).flatMap(({ history }) => history)),
+  }));
 }
 
 /** Runs with different values, such as those of two tabs, stand side by side until the page or an input changes. */
@@ -56,6 +74,12 @@ function inherit<Run extends RecordedRun>(run: Run, before: RecordedRun): Run {
     const isRetry = isSameVersion(run, before) && provesAsMuch(run, before);
     return isRetry ? { ...run, retries: run.retries ?? 1 } : run;
   }
+  // Only the copy of a run that has met the failure before it knows of the retry.
+  const isCopy = run.startedAt === before.startedAt && before.retries !== undefined;
+  return inheritUndos(isCopy ? { ...run, retries: before.retries } : run, before);
+}
+
+function inheritUndos<Run extends RecordedRun>(run: Run, before: RecordedRun): Run {
   const { trace } = run;
   if (trace === undefined || trace.undos !== undefined) return run;
   const undos = before.trace?.undos?.filter(({ file, digest }) =>

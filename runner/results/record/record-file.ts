@@ -4,13 +4,22 @@
 // has the same 256 groups, each with a line of its own, and a hash of a page's path chooses the group of its runs.
 import * as z from 'zod';
 import { digest } from '../../page/digests.ts';
-import { type RecordedRun, recordedRunSchema } from './format.ts';
-import { mergeRuns } from './merge.ts';
+import {
+  type PageHistory,
+  pageHistorySchema,
+  type RecordedRun,
+  recordedRunSchema,
+  type StoredRecord,
+} from './format.ts';
+import { mergePageHistories, mergeRuns } from './merge.ts';
 import { keepOneExample } from './one-example.ts';
 
 const groups = Array.from({ length: 256 }, (_, index) => index.toString(16).padStart(2, '0'));
 
-export function formatRecord(runs: readonly RecordedRun[]): string {
+export function formatRecord(
+  runs: readonly RecordedRun[],
+  pages: readonly PageHistory[] = [],
+): string {
   // Pages share no example, or recording one of them would change the lines of another.
   const byPage = Map.groupBy(runs, ({ file }) => file);
   const sorted = [...byPage.keys()]
@@ -21,16 +30,21 @@ export function formatRecord(runs: readonly RecordedRun[]): string {
     const lines = (byGroup.get(group) ?? []).map((run) => `${JSON.stringify(run)}\n`);
     return `"${group}":[\n${lines.join(',\n')}]`;
   });
-  return `{"schema":2,"runs":{${texts.join(',')}}}\n`;
+  const histories = pages.map((page) => `${JSON.stringify(page)}\n`).join(',\n');
+  return `{"schema":2,"runs":{${texts.join(',')}}${histories && `,"pages":[\n${histories}]`}}\n`;
+}
+
+/** Returns the runs of a record. */
+export function parseRecord(path: string, text: string): readonly RecordedRun[] {
+  return parseStoredRecord(path, text).runs;
 }
 
 /** Reads a record of any release, and both sides of a conflict that git has marked in it. `path` is for the message. */
-export function parseRecord(path: string, text: string): readonly RecordedRun[] {
+export function parseStoredRecord(path: string, text: string): StoredRecord {
   try {
-    if (!/^<{7} .*^>{7} /ms.test(text))
-      return upgradeRuns(recordSchema.parse(JSON.parse(text.replace(/^\uFEFF/, ''))).runs);
-    const lines = z.array(z.string()).parse(text.match(/^\{"file":.*\}/gm));
-    return mergeRuns([], upgradeRuns(lines.map((line) => JSON.parse(line))));
+    if (/^<{7} .*^>{7} /ms.test(text)) return parseConflict(text);
+    const { runs, pages } = recordSchema.parse(JSON.parse(text.replace(/^\uFEFF/, '')));
+    return { runs: upgradeRuns(runs), pages };
   } catch (cause) {
     const [issue] = cause instanceof z.ZodError ? cause.issues : [];
     const reason = issue ? `${issue.path.join('.')}: ${issue.message}` : (cause as Error).message;
@@ -41,13 +55,25 @@ export function parseRecord(path: string, text: string): readonly RecordedRun[] 
   }
 }
 
+function parseConflict(text: string): StoredRecord {
+  const runs = z.array(z.string()).parse(text.match(/^\{"file":.*\}/gm));
+  const pages = text.match(/^\{"page":.*\}/gm) ?? [];
+  return {
+    runs: mergeRuns([], upgradeRuns(runs.map((line) => JSON.parse(line)))),
+    pages: mergePageHistories(pages.map((line) => pageHistorySchema.parse(JSON.parse(line)))),
+  };
+}
+
+const pagesSchema = z.array(pageHistorySchema).default([]);
+
 const recordSchema = z.discriminatedUnion('schema', [
-  z.object({ schema: z.literal(1), runs: z.array(z.unknown()) }),
+  z.object({ schema: z.literal(1), runs: z.array(z.unknown()), pages: pagesSchema }),
   z.object({
     schema: z.literal(2),
     runs: z
       .record(z.string(), z.array(z.unknown()))
       .transform((runs) => Object.values(runs).flat()),
+    pages: pagesSchema,
   }),
 ]);
 

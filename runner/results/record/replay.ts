@@ -2,6 +2,7 @@
 //
 // After an edit that the trace cannot judge, the walk goes on as if the output had stayed the same. That proves
 // nothing, but it finds the other edits on the way.
+import { hasMask } from '../../mask/spans.ts';
 import type { Plan } from '../../model/plan.ts';
 import type { Step } from '../../model/runbook.ts';
 import { firstLine, type StaleReason } from '../../model/stale-reason.ts';
@@ -13,7 +14,7 @@ import type { Halt } from '../../plan/walk/draft.ts';
 import { settleRow } from '../../plan/walk/futility.ts';
 import { advanceWalk, type StepResult, type WalkEvent } from '../../plan/walk/machine.ts';
 import { findPosition, type Position } from '../../plan/walk/position.ts';
-import type { Program } from '../../plan/walk/program.ts';
+import { Program } from '../../plan/walk/program.ts';
 import { type Bindings, createWalkState, type WalkState } from '../../plan/walk/state.ts';
 import { locateRow, type Spot } from '../../run/trace/places.ts';
 import { createProgram } from '../../run/walk.ts';
@@ -53,7 +54,8 @@ export function replayTrace(source: ReplaySource): Replay {
     const stale = source.trace.visits.slice(0, 1).map(({ id }) => `\`${id}\` no longer runs`);
     return { path: [], stale: stale.map((message) => ({ kind: 'page', message })) };
   }
-  const program = createProgram(source.plan, phase);
+  // An edit of a parameter shows in the digests of the run's inputs, whatever its value was.
+  const program = new Program({ ...createProgram(source.plan, phase).source, isStandIn: hasMask });
   const start = createWalkState(phase.steps[0]?.id, source.trace.alert);
   return new Replayer(source, program, start).run();
 }

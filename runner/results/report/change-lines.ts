@@ -4,7 +4,7 @@ import { count } from './format-time.ts';
 import { safeLine } from './safe-lines.ts';
 
 const reasons: Readonly<Record<Unexecuted['reason'], string>> = {
-  budget: 'did not fit into the budget',
+  budget: 'did not fit into the time',
   unselected: 'were left out',
   unreached: 'had no passing run',
 };
@@ -19,8 +19,9 @@ export function changeLines({ changed }: RunReport): readonly string[] {
   const passed = `${affected - unexecuted.length} of ${affected} affected tests and edits passed`;
   if (unexecuted.length === 0) return [passed];
   const byReason = [...Map.groupBy(unexecuted, ({ reason }) => reason)];
+  const isSample = unexecuted.some(({ reason }) => reason === 'budget');
   return [
-    `${passed}, so this is not a complete pass`,
+    `${passed}${isSample ? ' in this sample' : ''}, so this is not a complete pass`,
     ...byReason.map(([reason, left]) => `${left.length} ${reasons[reason]}: ${listPlaces(left)}`),
   ];
 }

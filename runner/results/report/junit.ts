@@ -3,6 +3,7 @@ import type { RunEvent } from '../../model/event.ts';
 import type { RunbookReport, RunReport, StepReport } from '../../model/report.ts';
 import { formatAttempts } from './attempts.ts';
 import { type ReportedCase, reportedCases } from './cases.ts';
+import { changeLines } from './change-lines.ts';
 import { flakyLines, runbookName, variantName } from './name.ts';
 import { reusedLine } from './reservations.ts';
 import { safeLines } from './safe-lines.ts';
@@ -47,7 +48,9 @@ function suite(
   };
   const reused = reusedLine(runbook);
   // The format has no place for text about the whole run.
-  const unproved = runbook === report.runbooks.at(-1) ? unprovedLines(report) : [];
+  const isLast = runbook === report.runbooks.at(-1);
+  const unproved = isLast ? unprovedLines(report) : [];
+  const changed = isLast ? changeLines(report) : [];
   return {
     name: 'testsuite',
     attributes: {
@@ -69,6 +72,7 @@ function suite(
       ...output('system-out', [
         ...(reused === undefined ? flakyLines(runbook) : [reused]),
         ...unproved.map((line) => `unproved: ${line}`),
+        ...changed.map((line) => `changed: ${line}`),
       ]),
     ],
   };

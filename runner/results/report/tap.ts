@@ -4,6 +4,7 @@ import type { RunbookReport } from '../../model/report.ts';
 import type { Outcome } from '../../model/verdict.ts';
 import { formatAttempts } from './attempts.ts';
 import { type ReportedCase, reportedCases } from './cases.ts';
+import { changeLines } from './change-lines.ts';
 import { flakyLines, runbookName } from './name.ts';
 import { reusedLine } from './reservations.ts';
 import { safeLine, safeLines } from './safe-lines.ts';
@@ -27,6 +28,7 @@ export async function* tap(events: AsyncIterable<RunEvent>): AsyncIterable<strin
       case 'run-finished':
         yield* scenarioLines(event.report).map((line) => comment(`scenarios: ${line}`));
         yield* unprovedLines(event.report).map((line) => comment(`unproved: ${line}`));
+        yield* changeLines(event.report).map((line) => comment(`changed: ${line}`));
         for (const [name, value] of Object.entries(event.report.environment))
           yield comment(`${name} ${value}`);
         break;

@@ -12,9 +12,10 @@ export async function getStaticPaths() {
 
 export function GET({ props }: APIContext<{ page: RunbookPage }>): Response {
   const { file } = props.page;
-  const { verdict, runs } = findTests(file).summary;
+  const { verdict, runs, changes } = findTests(file).summary;
   const day = runs[0] ? ` ${dayInWords(runs[0].startedAt)}` : '';
-  return new Response(badgeSvg('runbook', `${verdict}${day}`, verdict), {
+  const since = verdict === 'passed' && changes.length > 0 ? ', inputs changed since' : '';
+  return new Response(badgeSvg('runbook', `${verdict}${day}${since}`, verdict), {
     headers: { 'content-type': 'image/svg+xml' },
   });
 }

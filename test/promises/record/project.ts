@@ -56,7 +56,7 @@ runbook: { ${facts}, fixture: lab }
 
 ## Steps
 
-${check('greet', 'tool greet', 'hello from the lab in quick mode')}${check('count', 'echo 3', '<integer above 2>')}`;
+${check('greet', 'tool greet', 'hello from the lab in quick mode')}${check('count', 'echo 3', '<integer above 2>')}${check('script', '"$PROJECT/scripts/status.sh"', 'healthy and well')}`;
 
 const fixture = `---
 title: Lab
@@ -89,26 +89,36 @@ case $1 in
 esac
 `;
 
-export function describeProject({ recordOutput }) {
+/** A step calls it by its path, and it reads a hidden file. Only `inputs` can name them, and only by their folders. */
+const script = `#!/bin/sh
+echo "healthy and $(cat "$PROJECT/.settings/mood")"
+`;
+
+export const programs = ['bin/tool', 'scripts/status.sh'];
+
+/** Without `declaresInputs`, the config names only what git ignores. */
+export function describeProject({ recordOutput, declaresInputs }) {
+  const declared = {
+    files: ['src', 'built', 'scripts', '.settings'],
+    commands: { 'tool start': ['src/start.sh'] },
+  };
   const config = {
     template: [],
     folder: 'new',
     pages: ['docs'],
-    path: ['bin'],
+    path: ['bin', ...(declaresInputs ? [] : ['built'])],
     env: { SPEED: 'quick' },
-    passEnv: ['UNDECLARED'],
+    passEnv: ['UNDECLARED', 'PROJECT'],
     record: 'runbook-record.json',
     recordOutput,
-    inputs: {
-      files: ['src', 'built'],
-      env: ['SUFFIX'],
-      commands: { 'tool start': ['src/start.sh'] },
-    },
+    inputs: { env: ['SUFFIX'], ...(declaresInputs && declared) },
   };
   return {
     'runbook.config.mjs': `export const config = ${JSON.stringify(config)};\n`,
     '.gitignore': 'built\n',
     'bin/tool': tool,
+    'scripts/status.sh': script,
+    '.settings/mood': 'well\n',
     'src/start.sh': 'test "$3" = quick && echo healthy > state\necho "$2 started"\n',
     'src/greeting.md': 'hello\n',
     'built/status': 'all is well\n',
@@ -138,7 +148,9 @@ const anyRow = /^\| (?:`|an).*\n/gm;
 const pick = (random, list) => list[randomInteger(random, list.length)];
 const pages = ['docs/down.md', 'docs/findings.md', 'docs/greet.md'];
 const tests = ['docs/_fixtures/lab.md', 'docs/_scenarios/a.md', 'docs/_scenarios/full.md'];
+const scripts = ['scripts/status.sh', '.settings/mood'];
 const files = [
+  ...scripts,
   ...['bin/tool', 'src/start.sh', 'src/greeting.md', 'built/status'],
   ...['deploy/place', 'docs/_fixtures/pruned'],
 ];
@@ -165,6 +177,9 @@ export const edits = {
   'a word of a page': rewrite(pages, anyWord, otherWord),
   'a word of a fixture or scenario': rewrite(tests, anyWord, otherWord),
   'a word of a file': rewrite(files, anyWord, otherWord),
+  'a word of a script': rewrite(scripts, anyWord, otherWord),
+  'a script that fails': rewrite(['scripts/status.sh', 'src/start.sh'], /^echo/gm, () => 'exit 1;'),
+  'a comment in a program': rewrite(programs, /^#!.*\n/g, (line) => `${line}# A comment.\n`),
   'a word of the config': rewrite(['runbook.config.mjs'], /quick|bin/g, otherWord),
   'a block less': rewrite([...pages, ...tests], anyBlock, () => ''),
   'a row less': rewrite(pages, anyRow, () => ''),
@@ -204,9 +219,10 @@ export const edits = {
     rmSync(join(folder, name), { force: true });
     return name;
   },
-  'a program that cannot be executed'(_, { folder }) {
-    if (existsSync(join(folder, 'bin/tool'))) chmodSync(join(folder, 'bin/tool'), 0o644);
-    return 'bin/tool';
+  'a program that cannot be executed'(random, { folder }) {
+    const name = pick(random, programs);
+    if (existsSync(join(folder, name))) chmodSync(join(folder, name), 0o644);
+    return name;
   },
   'a declared variable'(random, { env }) {
     env.SUFFIX = pick(random, ['', ' too']);

@@ -81,10 +81,48 @@ test('a budget says what it has left out, and the next call takes that', async (
   expect(left?.reason).toBe('budget');
   const second = await runChanged(project, '--changed HEAD --budget 1ms');
   expect(second.report.runbooks.map(({ scenario }) => scenario?.file)).toEqual([left?.file]);
-  await project.edit('src/shared.c');
-  const { stdout } = await project.runbook('run docs --changed HEAD --budget 1ms');
-  expect(stdout).toContain('so this is not a complete pass');
 });
+
+test.for(['pretty', 'brief', 'github', 'markdown', 'tap', 'junit'])(
+  'a sample says that it is one, with the reporter %s',
+  async (reporter) => {
+    const project = await recordedProject();
+    await project.edit('src/shared.c');
+    const { stdout } = await project.runbook(
+      `run docs --changed HEAD --sample 1ms --reporter ${reporter}`,
+    );
+    expect(stdout).toContain(
+      '1 of 4 affected tests and edits passed in this sample, so this is not',
+    );
+  },
+);
+
+test('a sample takes a second test of the same steps and rows only after all others', async () => {
+  const project = await recordedProject();
+  await project.edit('src/shared.c');
+  const ran: string[] = [];
+  for (let calls = 0; calls < 5; calls += 1)
+    ran.push(...(await runChanged(project, '--changed HEAD --sample 1ms')).ran);
+  expect([ran.slice(0, 3).toSorted(), ran.slice(3)]).toEqual([
+    ['full', 'off', 'stopped'],
+    ['stopped'],
+  ]);
+});
+
+test.for([
+  ['a command', 'tool start "$NODE"', 'tool start "$NODE" --now'],
+  ['prose', '## Steps', 'Some prose.\n\n## Steps'],
+])(
+  'a sample runs every test of a page with an edit of %s, whatever its time',
+  async ([, from, to]) => {
+    const project = await recordedProject();
+    await project.edit('src/shared.c');
+    await project.edit('docs/down.md', from, to);
+    const { ran } = await runChanged(project, '--changed HEAD --sample 1ms');
+    expect(ran.filter((name) => name === 'stopped')).toHaveLength(2);
+    expect(ran.length).toBeGreaterThan(2);
+  },
+);
 
 test('an edited page comes first in a budget, and other scenarios fill the rest', async () => {
   const project = await recordedProject();
@@ -117,6 +155,8 @@ test('shards run each test once, even one after the other, and their reports mer
 test.for([
   ['--changed nowhere', 'cannot find a commit'],
   ['--budget 5m', '`--budget` needs `--changed`'],
+  ['--sample 5m', '`--sample` needs `--changed`'],
+  ['--changed HEAD --sample 5m --budget 5m', 'both limit the time'],
   ['--changed HEAD --budget soon', 'Expected a time'],
   ['--changed HEAD --step start', 'leave out `--step`'],
 ])('`%s` is refused', async ([words, message = '']) => {

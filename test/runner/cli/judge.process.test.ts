@@ -3,7 +3,9 @@ import { existsSync } from 'node:fs';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { scratchFolder } from '../../support/scratch.ts';
 import { fence, recordedProject } from './recorded-project.ts';
+import { runCli } from './run-cli.ts';
 
 const [down, findings] = ['docs/down.md', 'docs/findings.md'];
 const verify = fence('bash name=verify risk=read-only', 'tool status');
@@ -139,3 +141,32 @@ test('a run that hands over after a step by hand is judged by its last words', a
   const { exitCode, stdout } = await runbook('judge docs');
   expect(exitCode, stdout).toBe(0);
 });
+
+test.for([
+  ['a secret', 'type: secret', 'made-up-token'],
+  ['a value with the project’s folder', "pattern: '/.*'", '$PWD/state'],
+])(
+  'a run holds although the record has masked %s, which its parameter would refuse',
+  async ([, keys, value]) => {
+    const steps = `${fence('bash name=look risk=read-only', 'test -n "$VALUE" && cat state')}| If it reports | Then |
+| --- | --- |
+| \`asleep\` | [Wake it](#wake-it) |
+| \`awake\` | Done |
+
+### Wake it
+
+${fence('bash name=wake risk=mutating', 'test -n "$VALUE" && echo awake > state')}`;
+    const cause = fence('bash risk=mutating', `VALUE=${value}\necho asleep > state`);
+    const outcome = fence('bash risk=read-only', 'cat state') + fence('text expect', 'awake');
+    const folder = await scratchFolder({
+      'runbook.config.mjs': 'export const config = { local: true };',
+      '.gitignore': 'state',
+      '_scenarios/asleep.md': `---\ntitle: Asleep\nscenario: { alert: Asleep, parameters: { VALUE: $VALUE } }\n---\n\n## Cause\n\n${cause}## Outcome\n\n${outcome}`,
+      'page.md': `---\ntitle: Wake\nrunbook:\n  alerts: [Asleep]\n  parameters: { VALUE: { description: It., example: /example, ${keys} } }\n---\n\n## Steps\n\n${steps}`,
+    });
+    for (const command of ['run', 'judge']) {
+      const { exitCode, stdout, stderr } = await runCli(folder, [command, 'page.md']);
+      expect(exitCode, stdout + stderr).toBe(0);
+    }
+  },
+);

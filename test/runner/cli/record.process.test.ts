@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { parseRecord } from '../../../runner/index.ts';
+import { parseRecord, readResults } from '../../../runner/index.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { check } from './live-page.ts';
 import { page, runCli } from './run-cli.ts';
@@ -111,4 +111,26 @@ test('an older report does not hide a newer failure', async () => {
     exitCode: 3,
     stdout: expect.stringContaining('Its last run did not pass'),
   });
+});
+
+test('a test keeps its results through several clones, with their commits', async () => {
+  const { folder, runbook, merge } = await createProject();
+  writeFileSync(join(folder, 'a.md'), page(check('look', '"$(cat .runbook/state)"', 'good')));
+  for (const state of ['bad', 'good', 'good']) {
+    rmSync(join(folder, '.runbook'), { recursive: true });
+    mkdirSync(join(folder, '.runbook'));
+    writeFileSync(join(folder, '.runbook/state'), state);
+    await runCli(folder, ['run', 'a.md']);
+    await runbook('record');
+    await runbook('record');
+  }
+  expect((await merge({ 'b.md': 'x' }, { 'c.md': 'y' })).exitCode).toBe(0);
+  const tests = await readResults('.', { cwd: folder, env: process.env });
+  const commit = expect.stringMatching(/^[0-9a-f]{8}$/);
+  expect(tests.find(({ file }) => file === 'a.md')?.history).toEqual([
+    { startedAt: expect.any(String), commit, outcome: 'pass' },
+    { startedAt: expect.any(String), commit, outcome: 'pass', isFlaky: true },
+    { startedAt: expect.any(String), commit, outcome: 'fail' },
+    { startedAt: expect.any(String), outcome: 'pass' },
+  ]);
 });

@@ -9,6 +9,7 @@ import { noTemplate, page, runCli, startCli } from './run-cli.ts';
 async function passOnce() {
   const cwd = await scratchFolder({
     'runbook.config.mjs': noTemplate,
+    '.gitignore': 'state\n_fixtures\n_scenarios\n',
     state: 'good',
     'p.md': page(check('look', '"$(cat state)"', 'good') + check('end', 'ok'), '  fixture: lab\n'),
     'other.md': page(check('look', 'ok')),

@@ -70,7 +70,7 @@ async function passedOnce(others = {}) {
 }
 
 test('nothing is reused unless the config or the option asks for it', async () => {
-  const repo = await passedOnce({ 'runbook.config.mjs': noTemplate });
+  const repo = await passedOnce({ 'runbook.config.mjs': noTemplate, '.gitignore': 'runs' });
   expect((await repo.run()).executed).toBe(1);
   expect((await repo.run(['--reuse'])).executed).toBe(0);
 });

@@ -1,4 +1,4 @@
-// Each sample is a file that release 0.3.0 has written.
+// Each sample is a file that release 0.3.0 has written. `record.process.test.ts` has those that need a project.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

@@ -13,6 +13,7 @@ import { judgeSteps } from '../../../starlight/data/step-results.ts';
 import { english } from '../../../starlight/labels/translate.ts';
 import {
   describeFigures,
+  describeHistory,
   describePageTests,
   describeSiteTests,
 } from '../../../starlight/text/test-summary.ts';
@@ -52,6 +53,9 @@ function result(
     scenario: { file: 'full.md', title: 'Full', alert: 'DiskFull' },
     runs,
     stale: stale.map((kind) => ({ kind, message: '' })),
+    history: runs.map(({ startedAt, outcome }) => ({ startedAt, outcome })),
+    pageHistory: [],
+    lastByHosts: runs.map(({ hosts, outcome, end }) => ({ hosts, outcome, end })),
   };
 }
 
@@ -60,7 +64,16 @@ test.for([
   ['failed', 'a later pass stands beside a failure', [result([pass, fail])]],
   ['failed', 'its failure is older than an edit', [result([fail], 'files'), result([pass])]],
   ['could not judge', 'a run had no verdict', [result([{ ...fail, outcome: 'error' }])]],
-  ['outdated', 'one input has changed', [result([pass]), result([pass], 'fixture')]],
+  ['passed', 'only programs have changed', [result([pass], 'files', 'runner', 'unknown-files')]],
+  ['passed', 'only settings have changed', [result([pass], 'config', 'variable')]],
+  [
+    'passed',
+    'only another page of its tests has changed',
+    [{ ...result([pass]), stale: [{ kind: 'page', file: 'down.md', message: '' }] }],
+  ],
+  ['outdated', 'its parameters have changed', [result([pass], 'page')]],
+  ['outdated', 'a scenario has changed', [result([pass], 'scenario', 'files')]],
+  ['outdated', 'a fixture has changed', [result([pass]), result([pass], 'fixture')]],
   ['outdated', 'the inputs of its run are unknown', [result([pass], 'unknown')]],
   [
     'outdated',
@@ -100,20 +113,39 @@ test('a step has its worst result, but not that of a step of the fixture with th
   ).toEqual({ word: 'passed', durationMs: 5 });
 });
 
-test('the row, the page and the site count the same tests and the time of all their runs', () => {
-  const onMachines = { ...pass, hosts: 'machine', startedAt: '2026-11-24T10:00:00.000Z' };
+test('the row, the page and the site count each test once, and on each kind of hosts', () => {
+  const onMachines = {
+    ...pass,
+    hosts: 'machine',
+    startedAt: '2026-11-24T10:00:00.000Z',
+    commit: '9357040e',
+    inputs: { project: { runner: '0.4.0' }, commands: {}, given: {} },
+  };
   const summary = summarizePage([result([onMachines, pass], 'files'), result([pass])], page);
-  expect(describeFigures(summary, english)).toBe('2 of 2 tests passed, in 3 min');
+  expect(describeFigures(summary, english)).toBe('2 of 2 tests passed, in 2 min');
   expect(describePageTests(summary, setting)).toBe(
-    'This page was last tested between 23 Nov 2026 and 24 Nov 2026, against a test system on Debian machines, without a failure. ' +
-      'Since a test last ran, there have been changes to programs or files that its tests use. ' +
-      'In the last runs, 2 of 2 tests passed, in 3 min. Of these, 2 are causes of its alert: 2 fixed.',
+    'This page passed its tests between 23 Nov 2026 and 24 Nov 2026, against a test system on Debian machines. ' +
+      'The last run was at commit 9357040e, with release 0.4.0 of the runner. Programs have changed since. ' +
+      'In the last runs, 2 of 2 tests passed, in 2 min. Of these, 2 are causes of its alert: 2 fixed.',
   );
   expect(describeSiteTests([summary, summarizePage([result([pass])], page)], setting)).toBe(
     'Of 2 runbooks, 2 passed their last tests, which ran against a test system. ' +
-      'Later changes may have outdated 1 of these results, which leaves 1 up to date. ' +
-      'So far, 2 scenarios have run: 2 fixed. One more has run on Debian machines: 1 fixed.',
+      'For 1 of them, programs or other inputs have changed since. ' +
+      'So far, 3 scenarios have run: 3 fixed. One has run on Debian machines: 1 fixed.',
   );
+});
+
+test('a page that passes again says when it last failed, and which of its tests is flaky', () => {
+  const history = [{ ...pass, isFlaky: true }, fail];
+  const describe = (test) => describeHistory(summarizePage([test], page), english);
+  expect(describe({ ...result([pass]), history })).toEqual([
+    'It last failed on 20 Nov 2026.',
+    'Flaky: “Full”.',
+  ]);
+  expect(describe({ ...result([pass]), pageHistory: [fail] })).toEqual([
+    'It last failed on 20 Nov 2026.',
+  ]);
+  expect([describe(result([pass])), describe(result([fail]))]).toEqual([[], []]);
 });
 
 test('a run that could not be judged is never published as fixed, and harm is named', () => {

@@ -16,17 +16,20 @@ test('the home page has the figures of the status page, and names the stand-in',
   await expect(page.locator('main')).toContainText(figures);
 });
 
-test('both pages count every recorded scenario once, and have one figure for unseen causes', async ({
+test('both pages count every scenario on machines once, and have one figure for unseen causes', async ({
   page,
 }) => {
   const results = await readResults('content', { cwd: process.cwd(), env: process.env });
-  // Other tests run scenarios in this checkout, which moves them from one kind of host to another after the build.
-  const recorded = results.filter(({ scenario, runs }) => scenario && runs.length > 0).length;
+  // Other tests run scenarios on other hosts in this checkout, also after the build. That changes no count for machines.
+  const recorded = results.filter(
+    ({ scenario, lastByHosts }) => scenario && lastByHosts.some(({ hosts }) => hosts === 'machine'),
+  ).length;
   const unseen = new Set<string>();
   for (const path of ['/', '/status/']) {
     await page.goto(path);
     const text = await page.locator('main').innerText();
-    const [figures = ''] = /So far, \d+ scenarios have run on Debian machines: .*/.exec(text) ?? [];
+    const [figures = ''] =
+      /So far, \d+ scenarios have run on Debian machines: [^.]*/.exec(text) ?? [];
     const addUp = (pattern: RegExp) =>
       (figures.match(pattern) ?? []).reduce((sum, count) => sum + Number(count), 0);
     expect(addUp(/\d+(?= (?:scenarios )?ha(?:ve|s) run on)/g), figures).toBe(recorded);

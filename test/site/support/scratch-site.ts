@@ -26,6 +26,7 @@ const sources = [
   'ops',
   'tsconfig.json',
   'package.json',
+  '.gitignore',
 ];
 
 /** The sample pages run in the test's own shell, and need not have the form of Engram's. */

@@ -119,6 +119,10 @@ export interface TestSystems {
   readonly hasKubernetes: boolean;
 }
 
+/** GitHub sets the variable only for a pull request. */
+// biome-ignore lint/suspicious/noTemplateCurlyInString: this is an expansion of the shell
+const sample = '${GITHUB_BASE_REF:+--changed "origin/$GITHUB_BASE_REF" --sample 10m}';
+
 /** The sandbox downloads Kubernetes from conda-forge. */
 const testOnKubernetes = (pages: string) => `      - uses: mamba-org/setup-micromamba@v3
       - run: |
@@ -132,7 +136,7 @@ const testWithoutScenarios = (
   pages: string,
 ) => `      # Add \`--prove undo\` when you have written a scenario.
       - run: |
-          npx --no runbook run ${pages} --jobs auto --reporter github
+          npx --no runbook run ${pages} --jobs auto --reporter github ${sample}
 `;
 
 /** `pages`: quoted for a shell. */
@@ -146,7 +150,8 @@ export function firstWorkflow(
   const run = (command: string): string => `      - run: |\n          ${command}\n`;
   const anyway = `        if: \${{ !cancelled() }}\n`;
   const parts = [
-    `name: Runbooks
+    `# A pull request runs the edited pages, and a sample of the tests whose programs have changed. Everything else runs all.
+name: Runbooks
 on:
   push: { branches: [main] }
   pull_request:
@@ -181,7 +186,7 @@ jobs:
       ),
     hasLab && restoreImage(packages.lockFile),
     hasLab && run(`sudo mkdir -p ${layers}; [ ! -f ~/lab-layers.tar ] || ${tar} --extract`),
-    hasLab && run(`${runbook} run ${pages} --jobs auto --prove undo --reporter github`),
+    hasLab && run(`${runbook} run ${pages} --jobs auto --prove undo --reporter github ${sample}`),
     !(hasLab || hasKubernetes) && testWithoutScenarios(pages),
     hasKubernetes && testOnKubernetes(pages),
     hasExample && `${run(`${runbook} drill`)}        if: github.event_name == 'schedule'\n`,

@@ -8,10 +8,12 @@ import { loadConfig } from '../../../project/config/config.ts';
 import { recordsOutput } from '../../../project/config/runbook-config.ts';
 import { hasFiles } from '../../../results/files/committed-record.ts';
 import { addToLocalRecord, localRecordFolder } from '../../../results/files/local-record.ts';
+import { noteOwnOutputs } from '../../../results/files/own-outputs.ts';
 import { readReportFile } from '../../../results/files/read-report.ts';
 import { replay } from '../../../results/files/replay.ts';
 import {
   chosenReporters,
+  listReportFiles,
   prepareReports,
   type ReportingOptions,
 } from '../../../results/files/report-choices.ts';
@@ -54,16 +56,21 @@ export async function mergeCommand(
   const masker = createMasker(io.env);
   const runbooks = merged.runbooks.map((run) => maskRunbookReport(run, masker));
   const report = await reportRun(replay({ ...merged, runbooks }), choices, io);
-  await recordReport(report, io);
+  await recordReport(report, listReportFiles(choices, io.cwd), io);
   const { code, reason } = judgeRun(report, options, io.signal.aborted);
   if (reason !== undefined) await io.stderr.write(`${reason}\n`);
   return code;
 }
 
 /** The shards have run elsewhere, and a site that is built here reads only this checkout's record. */
-async function recordReport(report: RunReport, { cwd }: Io): Promise<void> {
+async function recordReport(
+  report: RunReport,
+  outputs: readonly string[],
+  { cwd }: Io,
+): Promise<void> {
   if (report.target !== undefined) return;
   const { config, folder: root } = await loadConfig(undefined, cwd);
+  noteOwnOutputs(root, outputs);
   const place = { root, cwd, keepsOutput: recordsOutput(config) };
   const runbooks = report.runbooks.filter(hasFinished);
   const runs = summarizeRuns({ ...report, runbooks }, place);

@@ -10,6 +10,7 @@ import {
   findRecords,
   hasFiles,
 } from '../../../results/files/committed-record.ts';
+import { formerHistoryFile, readFormerHistory } from '../../../results/files/former-history.ts';
 import { readLocalRecord } from '../../../results/files/local-record.ts';
 import { isRecordedPass, type RecordedRun } from '../../../results/record/format.ts';
 import { formatRecord } from '../../../results/record/record-file.ts';
@@ -45,19 +46,26 @@ export async function recordCommand(
       ? readOwnRuns(settings)
       : await readReportRuns(report, options, settings, io);
   if (typeof added === 'number') return added;
-  if (added.length === 0 && !existsSync(path))
+  const former = isDemo ? [] : readFormerHistory(settings.folder);
+  if (added.length + former.length === 0 && !existsSync(path))
     throw new UserError(
       'No test has run in this checkout',
       'run the pages first, or name a report',
     );
-  const runs = isDemo ? writeDemo(path, added) : await addToRecord(path, added, settings.folder);
+  const runs = isDemo
+    ? writeDemo(path, added)
+    : await addToRecord(path, added, settings.folder, former);
   const file = out ?? relative(io.cwd, path);
   const passed = added.filter(isRecordedPass).length;
   const others =
     runs.length > added.length
       ? `, beside ${count(runs.length - added.length, 'earlier run')}`
       : '';
-  const summary = `Recorded ${count(added.length, 'run')} (${passed} passed) in ${file}${others}. Commit it to publish them.`;
+  const history =
+    former.length > 0
+      ? `, with the history of ${count(former.length, 'page')} from ${formerHistoryFile}`
+      : '';
+  const summary = `Recorded ${count(added.length, 'run')} (${passed} passed) in ${file}${others}${history}. Commit it to publish them.`;
   const document = { schema: 1, file, runs: added.length, passed, total: runs.length };
   await io.stdout.write(`${json ? JSON.stringify(document) : summary}\n`);
   return exitCodes.pass;

@@ -12,9 +12,11 @@ import {
   prepareRuns,
 } from '../../../project/runs/prepare-runs.ts';
 import { keepLastRun, planKey, readDurations } from '../../../results/files/last-run.ts';
+import { noteOwnOutputs } from '../../../results/files/own-outputs.ts';
 import { acceptWorseEnds } from '../../../results/files/recorded-ends.ts';
 import {
   chosenReporters,
+  listReportFiles,
   prepareReports,
   type ReportingOptions,
 } from '../../../results/files/report-choices.ts';
@@ -43,6 +45,8 @@ export interface RunCommandOptions extends PrepareOptions, ReportingOptions {
   readonly changed?: string;
   /** In milliseconds. */
   readonly budget?: number;
+  /** In milliseconds. */
+  readonly sample?: number;
 }
 
 export async function runCommand(
@@ -64,6 +68,7 @@ export async function runCommand(
       '`--accept-ends` writes to a record, and the config names none',
       'set `record` to the file that `runbook record` writes',
     );
+  noteOwnOutputs(settings.folder, listReportFiles(choices, io.cwd));
   const use = { isPartial: step !== undefined, acceptEnds };
   const record = await OpenedRecord.open(settings, prepared.plans, use, io);
   const { reused, ...chosen } = await choosePlans(prepared, record, options, io);
@@ -87,17 +92,19 @@ export async function runCommand(
 }
 
 function settleOptions(options: RunCommandOptions): PrepareOptions {
-  const { changed, step, target = localTarget } = options;
+  const { changed, budget, sample, step, target = localTarget } = options;
   if (options.acceptEnds && step !== undefined)
     throw new UserError('`--accept-ends` needs whole runs', 'leave out `--step`');
   if (changed === undefined) {
-    if (options.budget !== undefined)
+    if ((budget ?? sample) !== undefined)
       throw new UserError(
-        '`--budget` needs `--changed`',
+        `\`--${budget === undefined ? 'sample' : 'budget'}\` needs \`--changed\``,
         'add `--changed HEAD`, or name another commit',
       );
     return { ...options, keepsOthers: true };
   }
+  if (budget !== undefined && sample !== undefined)
+    throw new UserError('`--budget` and `--sample` both limit the time', 'leave out one of them');
   if (step !== undefined)
     throw new UserError('`--changed` chooses whole runs', 'leave out `--step`');
   if (target !== localTarget)
@@ -134,7 +141,7 @@ async function acceptEndsOf(report: RunReport, { opened }: PreparedRuns, io: Io)
 }
 
 async function runPlans(
-  { plans, wrong, env, gate, costOf, conclude }: PreparedRuns & Partial<ChosenRuns>,
+  { plans, wrong, env, gate, required, costOf, conclude }: PreparedRuns & Partial<ChosenRuns>,
   hooks: Partial<RunOptions>,
   choices: readonly ReporterChoice[],
   options: RunCommandOptions,
@@ -160,7 +167,8 @@ async function runPlans(
     gate,
     ...hooks,
     deferTeardown: keeper?.deferTeardown,
-    budgetMs: options.budget,
+    budgetMs: options.budget ?? options.sample,
+    required,
     concludeChanges: conclude,
     durationOf: (plan) => durations?.get(planKey(plan, io.cwd)) ?? costOf?.(plan),
   });

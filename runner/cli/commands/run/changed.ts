@@ -1,6 +1,4 @@
 // `runbook run --changed`: chooses every test that no longer holds.
-import { existsSync, readFileSync, statSync } from 'node:fs';
-import { relative, resolve } from 'node:path';
 import { proofs as allProofs } from '../../../model/audit.ts';
 import type { Plan } from '../../../model/plan.ts';
 import {
@@ -11,8 +9,6 @@ import {
 } from '../../../model/report.ts';
 import type { OpenedPages } from '../../../project/pages/open-pages.ts';
 import { estimateCost } from '../../../project/results/judge-pages.ts';
-import { defaultRecord, findRecords } from '../../../results/files/committed-record.ts';
-import { isTestedPage } from '../../../results/files/input-files.ts';
 import { planKey, runKey } from '../../../results/files/last-run.ts';
 import { isRecordedPass } from '../../../results/record/format.ts';
 import { holds, type JudgedTest, listReasons } from '../../../results/record/judge.ts';
@@ -21,44 +17,46 @@ import { count, formatRoughTime } from '../../../results/report/format-time.ts';
 import { safeLine } from '../../../results/report/safe-lines.ts';
 import { listChangedFiles } from '../../../system/git-changes.ts';
 import type { Io } from '../../../system/io.ts';
-import { orderForBudget } from './budget.ts';
+import { isEditedOrFailed, orderGroups } from './sample.ts';
 
 export interface ChangedOptions {
   readonly changed: string;
   /** In milliseconds. */
   readonly budget?: number;
+  /** In milliseconds. */
+  readonly sample?: number;
 }
 
 export interface ChosenRuns {
-  /** With a budget, in the order in which it is to be spent. */
+  /** With a budget or a sample, in the order in which the time is to be spent. */
   readonly plans: readonly Plan[];
+  /** How many of the first plans run however long they take. */
+  readonly required: number;
   readonly costOf: (plan: Plan) => number | undefined;
   /** Looks at what the runs have really executed. */
   readonly conclude: (runbooks: readonly RunbookReport[]) => ChangeReport;
 }
 
 export async function chooseChanged(
-  judged: readonly JudgedTest[],
+  tests: readonly JudgedTest[],
   opened: OpenedPages,
-  { changed, budget }: ChangedOptions,
+  { changed, budget, sample }: ChangedOptions,
   io: Io,
 ): Promise<ChosenRuns> {
-  const undeclared = findUndeclared(
-    await listChangedFiles(changed, opened.settings.folder),
-    opened,
-    io.cwd,
-  );
-  const message = `\`${undeclared}\` has changed, and the config has no \`inputs.files\``;
-  const tests = judged.map((test) =>
-    undeclared ? { ...test, stale: [...test.stale, { kind: 'files', message } as const] } : test,
-  );
+  const files = new Set(await listChangedFiles(changed, opened.settings.folder));
   const due = tests.filter((test) => !holds(test));
   await io.stderr.write(describeChoice(due, tests.length));
-  const chosen = budget ? orderForBudget(due, tests.filter(holds)) : due;
+  const { urgent = [], others = [] } = Object.groupBy(due, (test) =>
+    isEditedOrFailed(test, files, io.cwd) ? 'urgent' : 'others',
+  );
+  const holding = tests.filter(holds);
+  const groups = [urgent, others, budget === undefined ? [] : holding];
+  const chosen = (budget ?? sample) === undefined ? due : orderGroups(groups, holding);
   const costs = new Map(chosen.map((test) => [addProofs(test), estimateCost(test)]));
   const edits = due.flatMap(({ untested }) => untested);
   return {
     plans: [...costs.keys()],
+    required: sample === undefined ? 0 : urgent.length,
     costOf: (plan) => costs.get(plan),
     conclude: (runbooks) => ({
       since: changed,
@@ -69,26 +67,6 @@ export async function chooseChanged(
       ],
     }),
   };
-}
-
-/** Without `inputs.files`, nobody has said what the tests depend on, so any file but a page or the record may matter. */
-function findUndeclared(
-  changed: readonly string[],
-  { settings, sources }: OpenedPages,
-  cwd: string,
-) {
-  const { config, folder } = settings;
-  if (config.inputs?.files !== undefined) return undefined;
-  const known = new Set([
-    ...findRecords(config.record ?? defaultRecord, folder),
-    ...[...sources.keys()].map((file) => resolve(cwd, file)),
-  ]);
-  const isPage = (file: string): boolean =>
-    existsSync(file)
-      ? statSync(file).isFile() && isTestedPage(file, readFileSync(file))
-      : /\.mdx?$/i.test(file);
-  const found = changed.find((file) => !known.has(file) && !isPage(file));
-  return found && relative(folder, found);
 }
 
 /** An edited undo must be proved, and a proof that has failed must be repeated. */

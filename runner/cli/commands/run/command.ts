@@ -25,7 +25,12 @@ export function addRun(program: Command, io: Io, onExit: OnExit): void {
   addSelection(command)
     .option(
       '--changed <commit>',
-      'run only the tests whose recorded run no longer holds; without `inputs.files` in the config, any other file that has changed since this commit concerns them all',
+      'run only the tests whose recorded run no longer holds; in a sample, the pages that have changed since this commit count as edited',
+    )
+    .option(
+      '--sample <time>',
+      'with `--changed`, run every failed test and edited page, and then for about this time the other tests that take the most steps and rows',
+      readBudget,
     )
     .option(
       '--budget <time>',

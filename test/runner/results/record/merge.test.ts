@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { listResults } from '../../../../runner/results/record/history.ts';
 import { mergeRuns } from '../../../../runner/results/record/merge.ts';
 import { sketchRun } from './runs.ts';
 
@@ -27,7 +28,9 @@ test.for([
 test('a scenario that has moved to another page has one run', () => {
   const scenario = { file: 'full.md', title: 'Full' };
   const moved = sketchRun(2, { scenario, file: 'other.md' });
-  expect(mergeRuns([sketchRun(1, { scenario })], [moved])).toEqual([moved]);
+  const first = sketchRun(1, { scenario });
+  const history = [{ startedAt: first.startedAt, outcome: 'pass' }];
+  expect(mergeRuns([first], [moved])).toEqual([{ ...moved, history }]);
 });
 
 test('a pass after a failure counts as a retry, unless something has changed between them', () => {
@@ -43,4 +46,24 @@ test('the proof of an undo outlasts a run without it, but not an edit of the und
   const listUndos = (undo) =>
     mergeRuns([proved], [sketchRun(2, { trace: trace(undo) })])[0]?.trace?.undos;
   expect([listUndos('a'), listUndos('b')]).toEqual([undos, undefined]);
+});
+
+const addEach = (runs) => runs.reduce((kept, run) => mergeRuns(kept, [run]), []);
+
+test('two records of one test give one history, in either order and however often they are merged', () => {
+  const runs = [{}, failed, {}, tabA, { files: 'b' }].map((sketch, at) => sketchRun(at, sketch));
+  const [ours, theirs] = [0, 1].map((rest) => addEach(runs.filter((_, at) => at % 2 === rest)));
+  const merged = mergeRuns(ours, theirs);
+  expect(listResults(merged).map(({ startedAt, outcome }) => [startedAt, outcome])).toEqual(
+    runs.toReversed().map(({ startedAt, outcome }) => [startedAt, outcome]),
+  );
+  expect(listResults(mergeRuns(theirs, ours))).toEqual(listResults(merged));
+  expect(mergeRuns(merged, ours)).toEqual(merged);
+});
+
+test('a history has the last 30 results, and the last failure before them', () => {
+  const runs = Array.from({ length: 50 }, (_, at) => sketchRun(at, at < 2 ? failed : {}));
+  expect(listResults(addEach(runs)).map(({ startedAt }) => startedAt)).toEqual(
+    [...runs.slice(20).toReversed(), runs[1]].map(({ startedAt }) => startedAt),
+  );
 });
