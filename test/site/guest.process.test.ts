@@ -57,7 +57,11 @@ const read = (path: string, build = 'with'): string =>
 
 beforeAll(async () => {
   rmSync(root, { recursive: true, force: true });
-  for (const [path, text] of Object.entries({ ...guestProject, ...site })) {
+  for (const [path, text] of Object.entries({
+    ...guestProject,
+    ...site,
+    '.gitignore': 'with\nwithout\n',
+  })) {
     mkdirSync(dirname(join(root, path)), { recursive: true });
     writeFileSync(join(root, path), text);
   }

@@ -11,6 +11,9 @@ export const effect = (name: string, attributes = 'risk=mutating'): string =>
 export const check = (name: string, printed: string, expected = printed): string =>
   fence(`bash name=${name} risk=read-only`, `echo ${printed}`) + fence('text expect', expected);
 
+/** What the steps write is no input of the next run. */
+const written = 'effects\nstate\n*.state\nseen\n';
+
 const config = `export const config = {
   template: [], local: true,
   rules: { 'check/sleep': 'off', 'check/unbounded-wait': 'off', 'check/unverified-change': 'off' },
@@ -28,7 +31,12 @@ const config = `export const config = {
 `;
 
 export async function livePage(body: string, facts = '', others: Record<string, string> = {}) {
-  const files = { 'a.md': page(body, facts), 'runbook.config.mjs': config, ...others };
+  const files = {
+    'a.md': page(body, facts),
+    'runbook.config.mjs': config,
+    '.gitignore': written,
+    ...others,
+  };
   const folder = await scratchFolder(files);
   const effects = (): readonly string[] =>
     readIfThere(join(folder, 'effects'))?.trim().split('\n') ?? [];

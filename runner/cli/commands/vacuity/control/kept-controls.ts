@@ -1,7 +1,7 @@
 // Keeps the good controls beside the checkout's record, for `vacuity --reuse`.
 //
 // A control does not run the page, so it outlasts the page's edits and failures. A change of the system may make a cause
-// harmless, so `inputs` and `path` count.
+// harmless, so its input files count.
 import { readFileSync, rmSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { secretInput } from '../../../../model/run-inputs.ts';
@@ -31,15 +31,15 @@ export async function openKeptControls(
     return {
       file: join(folder, localRecordFolder, 'controls', `${name}.json`),
       inputs: digest([own, commands]),
-      hasSecret: Object.values(own.given).includes(secretInput),
+      isKnown: own.project.files !== undefined && !Object.values(own.given).includes(secretInput),
     };
   };
   return {
     find(control: PlannedControl): ControlVerdict | undefined {
-      const { file, inputs, hasSecret } = describe(control);
+      const { file, inputs, isKnown } = describe(control);
       try {
         const kept = JSON.parse(readFileSync(file, 'utf8'));
-        return kept.inputs === inputs && !hasSecret ? kept.verdict : undefined;
+        return kept.inputs === inputs && isKnown ? kept.verdict : undefined;
       } catch {
         return undefined;
       }
