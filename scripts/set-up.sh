@@ -71,6 +71,16 @@ if [ "$1" = test ]; then
   need zsh zsh
   # The tests of SQL steps start a server of their own.
   ls /usr/lib/postgresql/*/bin/initdb >/dev/null 2>&1 || need initdb postgresql
+  [ -x /usr/sbin/pgbouncer ] || need pgbouncer pgbouncer
+  # They also run through the oldest supported psql and the current one, which Debian does not have.
+  for release in 14.23 18.6; do
+    folder=$PWD/.cache/psql/${release%.*}
+    if [ ! -x "$folder/bin/psql" ] && command -v micromamba >/dev/null 2>&1; then
+      echo "setup: installing psql $release from conda-forge into .cache/psql/" >&2
+      micromamba create --yes --quiet --prefix "$folder" --override-channels --channel conda-forge "postgresql=$release" >&2 ||
+        echo "setup: without it, its tests are left out" >&2
+    fi
+  done
   need tmux tmux
   need shellcheck shellcheck
   need git git

@@ -19,6 +19,8 @@ jobs:
       # First, because it must work without what the tests install.
       - run: npm start
         timeout-minutes: 15
+      # The set-up gets psql 14 and 18 from conda-forge.
+      - uses: mamba-org/setup-micromamba@v3
       - run: sh scripts/set-up.sh test && npm test -- --strict
         timeout-minutes: 20
   test-full:

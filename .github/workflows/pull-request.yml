@@ -16,6 +16,8 @@ jobs:
       - uses: actions/checkout@v6
       # The workspace belongs to another user than the container's: https://github.com/actions/runner/issues/2033
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      # The set-up gets psql 14 and 18 from conda-forge.
+      - uses: mamba-org/setup-micromamba@v3
       # It includes the tests of `npm test`.
       - run: npm run check -- --strict
         timeout-minutes: 45

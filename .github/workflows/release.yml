@@ -24,6 +24,8 @@ jobs:
             echo "::error::The homepage in package.json is a placeholder, and alerts and hints link to it. Run: npm pkg set homepage=ADDRESS && npm run reference"
             exit 1
           esac
+      # The set-up gets psql 14 and 18 from conda-forge.
+      - uses: mamba-org/setup-micromamba@v3
       - run: npm run check -- --strict
         timeout-minutes: 45
       # npm accepts a package from a workflow only if the package names that workflow's repository.

@@ -1,11 +1,13 @@
 // The one judge of a step, for a run and for a reader's paste. Pure function: the same observation always gets the same verdict.
 
+import { needsClient } from '../model/clients.ts';
 import type { Decision } from '../model/decision.ts';
 import { formatDuration } from '../model/duration.ts';
 import { expectedExitOf } from '../model/exit-code.ts';
 import type { Expectation } from '../model/expectation.ts';
 import type { Ending, Observation } from '../model/observation.ts';
 import type { Step } from '../model/runbook.ts';
+import { isChange } from '../model/step-class.ts';
 import type { Mismatch, Outcome, Verdict } from '../model/verdict.ts';
 import { collectCaptures } from './captures.ts';
 import { chooseRow } from './choose-row.ts';
@@ -34,7 +36,7 @@ export function judgeObservation(
   const { ending } = observation;
   switch (ending.kind) {
     case 'deadline':
-      return withoutComparison('fail', tooLate(ending));
+      return withoutComparison('fail', tooLate(ending) + describeAftermath(step));
     case 'interrupted':
       return withoutComparison('error', 'Interrupted');
     case 'flooded':
@@ -226,6 +228,12 @@ const limitNames: Readonly<Record<Extract<Ending, { kind: 'deadline' }>['limit']
 function tooLate(ending: Extract<Ending, { kind: 'deadline' }>): string {
   const limit = formatDuration(ending.limitMs);
   return `Timed out after \`${limit}\` (${limitNames[ending.limit]})`;
+}
+
+/** The runner can only end a client. Its server goes on with a change that is in no transaction of the runner's. */
+function describeAftermath(step: Step): string {
+  const mayGoOn = needsClient(step) && (isChange(step) || step.sql) && !step.sql?.isOneTransaction;
+  return mayGoOn ? '. Its change may still be running, or may have taken effect' : '';
 }
 
 function tooMuch({ stdout, stderr }: Observation): string {

@@ -1,6 +1,5 @@
 // The clients that run the steps which are not shell code. A client is a command that reads a step from standard input.
 import type { Runbook, Step } from './runbook.ts';
-import { needsOwnTransaction } from './sql-text.ts';
 
 /** Commands, by the name of a language or by the value of `client=`. */
 export type Clients = Readonly<Record<string, string>>;
@@ -38,13 +37,7 @@ export function findCommand(step: Step): string | undefined {
   const command = step.command ?? findIn(builtInClients, step);
   if (command === undefined || step.language !== 'sql') return command;
   // The options are long ones, so that any program other than psql refuses them.
-  const options = '--no-psqlrc --quiet --set=ON_ERROR_STOP=1 --file=-';
-  return `${command} ${options}${isOneTransaction(step) ? ' --single-transaction' : ''}`;
-}
-
-/** Returns whether an SQL step takes effect as a whole or not at all. */
-export function isOneTransaction({ risk, code }: Step): boolean {
-  return risk === 'read-only' || !needsOwnTransaction(code);
+  return `${command} --no-psqlrc --quiet --set=ON_ERROR_STOP=1 --file=-`;
 }
 
 function findIn(clients: Clients, step: Step): string | undefined {

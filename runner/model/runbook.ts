@@ -15,6 +15,18 @@ export interface RecognisedChange {
   readonly command: string;
 }
 
+/** What the execution of an SQL step needs to know of its text. */
+export interface SqlFacts {
+  /** Whether the runner puts one transaction around it. */
+  readonly isOneTransaction: boolean;
+  /** The variables that it takes from its shell. With a fallback, psql has a value of its own. */
+  readonly values: readonly { readonly name: string; readonly hasFallback: boolean }[];
+  /** The offsets in `code` from which it may commit or quit. */
+  readonly commitsAt: readonly number[];
+  /** The offset of each `\q`, and then that of the end. */
+  readonly ends: readonly { readonly at: number; readonly lacksSemicolon: boolean }[];
+}
+
 /** One executable code block. */
 export interface Step {
   /** Unique in the file: the `name=` attribute, or `step-N` in document order, from 1. */
@@ -27,6 +39,10 @@ export interface Step {
   readonly client?: string;
   /** The client's command, if the config names one. Added when the page is loaded, not by the parser. */
   readonly command?: string;
+  /** For SQL: its page asks for no transaction around it. */
+  readonly transaction?: 'none';
+  /** Only an SQL step has these. */
+  readonly sql?: SqlFacts;
   /** The exact commands, as a reader would copy them, without a final newline. */
   readonly code: string;
   /** Line of the first command in the Markdown file, used in the shell's error messages. */

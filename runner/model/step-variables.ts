@@ -1,7 +1,6 @@
 // The shell variables that a step sets and uses, as far as its text shows.
 
 import type { Step } from './runbook.ts';
-import { listSqlValues } from './sql-text.ts';
 
 const assignment = /(?:^|[\s;&|({])([A-Za-z_]\w*)\+?=/g;
 const use = /\$(?:\{[#!]?([A-Za-z_]\w*)(:?[-+=])?|([A-Za-z_]\w*))/g;
@@ -54,12 +53,11 @@ export interface VariableUse {
 }
 
 export function variablesUsedBy(step: Step): readonly VariableUse[] {
-  const { code, command = '', language, each = [] } = step;
-  const isSql = language === 'sql';
-  const names = [...each.map(({ list }) => list), ...(isSql ? listSqlValues(code) : [])];
-  const forShell = isSql ? command : `${code}\n${command}`;
+  const { code, command = '', language, each = [], sql } = step;
+  const forShell = language === 'sql' ? command : `${code}\n${command}`;
   return [
-    ...names.map((name) => ({ name, hasFallback: false })),
+    ...each.map(({ list }) => ({ name: list, hasFallback: false })),
+    ...(sql?.values ?? []),
     ...[...forShell.matchAll(use)].map(([, braced, fallback, bare]) => ({
       name: braced ?? bare ?? '',
       hasFallback: fallback !== undefined,

@@ -13,7 +13,7 @@ export function usedNames(step: Step): readonly string[] {
   if (step.isByHand && language !== 'sql') return [...new Set(found(/\$\{?([A-Za-z_]\w*)/g))];
   if (language !== 'shell') {
     const isSql = language === 'sql';
-    const given = variablesUsedBy({ ...step, code: isSql ? code : '', each: [] });
+    const given = variablesUsedBy({ ...step, code: '', each: [] });
     return [...new Set([...(isSql ? [] : found(inProgram)), ...given.map(({ name }) => name)])];
   }
   const counted = found(inArithmetic).flatMap((text) => text.match(/\b[A-Za-z_]\w*/g) ?? []);

@@ -17,7 +17,8 @@ export const digestCommand = remember((step: Step) => {
   const { language, code, timeoutMs, eventually, stays, background, mergesStderr, changes } = step;
   const timing = [timeoutMs, eventually, stays, background];
   const reader = step.client === undefined ? language : [language, step.client];
-  return digest([reader, code, timing, mergesStderr, classOf(step), changes]);
+  const parts = [reader, code, timing, mergesStderr, classOf(step), changes];
+  return digest(step.transaction ? [...parts, step.transaction] : parts);
 });
 
 /** Of all that a step's output is compared with. Where a row leads is not part of it. */

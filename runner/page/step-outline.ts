@@ -22,6 +22,7 @@ const forReaders = new Set([
   'reason',
   'recognised',
   'command',
+  'sql',
   'columns',
   'isSqlSize',
   'outerNames',

@@ -1,46 +1,86 @@
-// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are bash, where ${…} is an expansion
-// Writes what psql reads for an SQL step: the values, the limits, and the step's own text.
-import { isOneTransaction } from '../model/clients.ts';
-import type { Step } from '../model/runbook.ts';
-import { listSqlValues } from '../model/sql-text.ts';
-import { quoteForBash } from './quote.ts';
+// Writes what psql reads for an SQL step: its transaction, its limits, and its own text.
+import type { SqlFacts, Step } from '../model/runbook.ts';
+
+/** psql prints this line on standard error when it has executed a part of the script, and waits for the next. */
+export const readyMark = '__rb_ready';
+/** psql prints this line on standard error when the step has taken effect. */
+export const doneMark = '__rb_done';
 
 /**
- * Prints `\set NAME '\101…' \\ `. As arguments, values would be read again by the shell behind a client such as `ssh`.
- * With every byte in octal, none can end the quotes in any encoding.
+ * Returns the script in parts. A change has a new part before its first statement and before each commit, and a read-only
+ * step has only one. All that the runner adds is on lines that exist anyway, but for one line break after each part.
  */
-const printValue = [
-  '__rb_set() { local LC_ALL=C __rb_i __rb_c',
-  `builtin printf '%s' "\\\\set $1 '"`,
-  'for ((__rb_i = 0; __rb_i < ${#2}; __rb_i++)); do builtin printf -v __rb_c %d "\'${2:__rb_i:1}"',
-  "builtin printf '\\\\%03o' $((__rb_c & 255)); done",
-  `builtin printf '%s' "' \\\\\\\\ "; }`,
-].join('; ');
+export function writeSqlScript(step: Step, sql: SqlFacts): readonly string[] {
+  const { code, codeLine, risk } = step;
+  const { commitsAt, ends, isOneTransaction } = sql;
+  const parts: string[] = [];
+  let text = writeOpening(step, sql);
+  const pause = () => {
+    if (risk === 'read-only') return;
+    parts.push(`${text} \\warn ${readyMark}`);
+    text = '';
+  };
 
-/** Returns bash code that prints the script. `text` is the step's code below at least one line break. */
-export function printSqlScript(step: Step, text: string): string {
-  const values = listSqlValues(step.code).map((name) => `__rb_set ${name} "$${name}"`);
-  const script = `${writeOpening(step)} \\unset QUIET${text}\n; \\set QUIET on \\\\ ${writeClosing(step)}`;
-  return [printValue, ...values, `builtin printf '%s\\n' ${quoteForBash(script)}`].join('; ');
+  pause();
+  text += `\\unset QUIET${'\n'.repeat(codeLine - 1)}`;
+  let from = 0;
+  for (const at of [...new Set([...commitsAt, ...ends.map(({ at }) => at)])].toSorted(
+    (a, b) => a - b,
+  )) {
+    const end = ends.find((each) => each.at === at);
+    const isLast = at === code.length;
+    text += `${code.slice(from, at)}${isLast ? '\n' : ''}${end ? writeEnd(end, sql) : ''}`;
+    if (commitsAt.includes(at) || (isLast && isOneTransaction)) pause();
+    if (end) text += writeClosing(step, sql);
+    from = at;
+  }
+  return [...parts, text];
 }
+
+/** Sends the step's last statement, and keeps what follows out of the output. */
+function writeEnd(
+  { lacksSemicolon }: SqlFacts['ends'][number],
+  { isOneTransaction }: SqlFacts,
+): string {
+  // psql 18.6 takes an empty statement after `COPY … FROM STDIN` for a second one, and skips the rest as its data.
+  const quiet = `${lacksSemicolon ? ';' : ''} \\set QUIET on \\timing off \\\\ `;
+  // Deferred triggers may take long, and nothing can call off a `COMMIT` that has been sent.
+  return isOneTransaction ? `${quiet}SET CONSTRAINTS ALL IMMEDIATE; ` : quiet;
+}
+
+const checkInterval = 'client_connection_check_interval';
+
+/** Finds out whether the server can notice that psql has gone. One on Windows cannot, and neither can release 13. */
+const tryCheckInterval = `SELECT 'DO $$ BEGIN SET LOCAL ${checkInterval} = 100; EXCEPTION WHEN OTHERS THEN END $$' FROM pg_language WHERE lanname = 'plpgsql' AND has_language_privilege(oid, 'usage') \\gexec \\\\`;
 
 /**
- * The server ends a statement at the step's limit, and from release 14 on also when psql has gone. Inside a transaction,
- * the settings end with it, so a pooler hands them to no other client. After this query, nothing can make a read-only
- * transaction writable.
+ * The server ends a statement at the step's limit or at its own, whichever is lower. Inside a transaction, the settings
+ * end with it, so a pooler hands them to no other client.
  */
-function writeOpening(step: Step): string {
-  const limitMs = step.background ? 0 : step.timeoutMs;
-  const limits = `(VALUES ('statement_timeout', '${limitMs}'), ('client_connection_check_interval', '100')) AS limits (name, value)`;
-  const setLimits = `SELECT count(set_config(name, value, ${isOneTransaction(step)})) AS __rb_limits FROM ${limits} JOIN pg_settings USING (name) \\gset \\\\`;
-  return step.risk === 'read-only' ? `SET TRANSACTION READ ONLY; ${setLimits}` : setLimits;
+function writeOpening({ risk, background, timeoutMs }: Step, sql: SqlFacts): string {
+  const limit = `coalesce(least(nullif(setting::integer, 0), ${background ? 'NULL' : timeoutMs}), 0)`;
+  const canCheck = `coalesce(current_setting('${checkInterval}', true), '0') <> '0'`;
+  const ask = `${tryCheckInterval} SELECT ${limit} AS __rb_limit, ${canCheck} AS __rb_can_check FROM pg_settings WHERE name = 'statement_timeout' \\gset \\\\`;
+  const setLimits = (set: string) =>
+    `${set} statement_timeout = :__rb_limit; ${ifItCanCheck(`${set} ${checkInterval} = 100;`)}`;
+  if (!sql.isOneTransaction) return `BEGIN; ${ask} ROLLBACK; ${setLimits('SET')}`;
+  // If a file or `\gexec` ends the transaction, the rest of the step is in another one.
+  const limits = `\\set AUTOCOMMIT off \\\\ ${setLimits('SET LOCAL')}`;
+  if (risk === 'read-only') return `BEGIN READ ONLY; ${ask} ${limits}`;
+  // `SET TRANSACTION` must come before the first query of its transaction.
+  return `BEGIN; ${ask} ROLLBACK; BEGIN; ${limits}`;
 }
 
-/** Behind `ssh`, psql outlives a step that has timed out, and would commit it once its statements have ended. */
-function writeClosing(step: Step): string {
-  if (!isOneTransaction(step))
-    return "SELECT count(set_config(name, NULL, false)) AS __rb_limits FROM pg_settings WHERE name IN ('statement_timeout', 'client_connection_check_interval') \\gset";
-  if (step.risk === 'read-only' || step.background) return '';
-  const isLate = `clock_timestamp() > now() + interval '${step.timeoutMs} ms'`;
-  return `DO $$ BEGIN IF ${isLate} THEN RAISE 'The step has timed out'; END IF; END $$;`;
+/** `RESET transaction_read_only` works before release 16, and `\gexec` may end a transaction. */
+const refuseWritable = `SELECT 'DO $$ BEGIN RAISE ''The step has left its read-only transaction''; END $$' WHERE current_setting('transaction_read_only') = 'off' \\gexec \\\\`;
+
+/** psql 14 would commit `--single-transaction` after an error of its own, and every release at the end of its input. */
+function writeClosing({ risk }: Step, sql: SqlFacts): string {
+  if (risk === 'read-only') return `${refuseWritable} COMMIT; `;
+  const reset = `RESET statement_timeout; ${ifItCanCheck(`RESET ${checkInterval};`)}`;
+  return `${sql.isOneTransaction ? 'COMMIT;' : reset} \\warn ${doneMark} \\\\ `;
+}
+
+function ifItCanCheck(statement: string): string {
+  return `\\if :__rb_can_check \\\\ ${statement} \\endif \\\\ `;
 }

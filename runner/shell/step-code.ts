@@ -2,10 +2,9 @@
 import { findCommand, nameClient } from '../model/clients.ts';
 import { expectedExitOf } from '../model/exit-code.ts';
 import type { Step } from '../model/runbook.ts';
-import { listSqlValues } from '../model/sql-text.ts';
 import { untilFailure } from './failed-commands.ts';
 import { quoteForBash } from './quote.ts';
-import { printSqlScript } from './sql-script.ts';
+import { feedSqlStep } from './sql-session.ts';
 import { makeStrict } from './strict-code.ts';
 
 /** Bash code that executes the step in a shell that has `failureTraps`. */
@@ -24,13 +23,11 @@ function clientTextOf(step: Step): string {
     const problem = `\`clients\` of the config has no \`${nameClient(step)}\``;
     return `(builtin echo ${quoteForBash(problem)} >&2; builtin exit 127)`;
   }
-  const isSql = step.language === 'sql';
-  const text = atItsLine(step);
-  const print = isSql ? printSqlScript(step, text) : `builtin printf '%s\\n' ${quoteForBash(text)}`;
-  const values = isSql ? listSqlValues(step.code).map((name) => `"$${name}"`) : [];
+  const start = (line: string) => `\\builtin eval ${quoteForBash(line)}`;
   // Without a terminal, psql would take the first line of the step for a password.
-  const client = `\\builtin eval ${quoteForBash(isSql ? `${command} --no-password` : command)}`;
-  return `(set -u; : ${values.join(' ')}; { ${print}; } | ${client})`;
+  if (step.sql)
+    return `(set -u; ${feedSqlStep(step, step.sql, start(`${command} --no-password`))})`;
+  return `(set -u; builtin printf '%s\\n' ${quoteForBash(atItsLine(step))} | ${start(command)})`;
 }
 
 function strictTextOf(step: Step): string {

@@ -31,6 +31,15 @@ const compiledInto: Readonly<Record<string, readonly Omit<Component, 'text'>[]>>
     { name: 'jq', version: '1.7.1', license: 'MIT', purl: 'pkg:github/jqlang/jq@jq-1.7.1' },
     { name: 'oniguruma', license: 'BSD-2-Clause', purl: 'pkg:github/kkos/oniguruma' },
   ],
+  'libpg-query': [
+    { name: 'libpg_query', license: 'BSD-3-Clause', purl: 'pkg:github/pganalyze/libpg_query' },
+    {
+      name: 'postgresql',
+      version: '18.6',
+      license: 'PostgreSQL',
+      purl: 'pkg:generic/postgresql@18.6',
+    },
+  ],
 };
 
 /** Packages that are published as one minified file, with their dependencies inside. */

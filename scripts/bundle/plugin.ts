@@ -5,6 +5,7 @@ import { dirname, join, relative } from 'node:path';
 import { type BuildOptions, build, type Metafile } from 'esbuild';
 import { scriptBundling, scripts } from '../../starlight/index.ts';
 import { shortPackageFile } from './package-info.ts';
+import { sqlParser } from './sql-parser.ts';
 import { unusedParts } from './unused-parts.ts';
 
 /** What Starlight installs, or provides while it runs. */
@@ -25,7 +26,7 @@ export async function bundlePlugin(root: string, target: string): Promise<readon
       minifyWhitespace: true,
       minifySyntax: true,
       legalComments: 'none',
-      plugins: [unusedParts, shortPackageFile(root)],
+      plugins: [unusedParts, sqlParser, shortPackageFile(root)],
       ...options,
       metafile: true,
     });

@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild';
 import { readPackageInfo, shortPackageFile } from './package-info.ts';
 import { precomputed } from './precomputed.ts';
+import { sqlParser } from './sql-parser.ts';
 import { unusedParts } from './unused-parts.ts';
 
 /** Modules in a file of their own, which is loaded on first use. */
@@ -127,7 +128,13 @@ async function bundle(root: string, options: BuildOptions) {
     legalComments: 'none',
     logLevel: 'warning',
     ...options,
-    plugins: [...(options.plugins ?? []), unusedParts, precomputed, shortPackageFile(root)],
+    plugins: [
+      ...(options.plugins ?? []),
+      unusedParts,
+      precomputed,
+      sqlParser,
+      shortPackageFile(root),
+    ],
     metafile: true,
     write: false,
   });

@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import type { Metafile } from 'esbuild';
 import { bundleFile, bundleLibrary, bundleProgram, wholePackage } from './program.ts';
+import { sqlParserLibrary } from './sql-parser.ts';
 
 export type RunnerBundle = {
   readonly root: string;
@@ -35,6 +36,7 @@ export async function bundleRunner(runner: RunnerBundle): Promise<readonly Metaf
       wholePackage('unbash'),
       wholePackage('yaml'),
       { ...wholePackage('zod'), imports: /^zod(?:\/v4)?$/ },
+      sqlParserLibrary,
       {
         file: 'mcp.cjs',
         imports: /^@modelcontextprotocol\/server/,

@@ -5,7 +5,7 @@ const folder = (name) => `^${name}/`;
 /** All modules of a folder except its entry point. */
 const behind = (name, entry) => ({ path: folder(name), pathNot: `^${entry}$` });
 
-/** The phases of `runner/`, which share only `model/` and the two files below. */
+/** The phases of `runner/`, which share only `model/`, the reader of SQL and the two files below. */
 const phases = [
   'page/parse',
   'page/check',
@@ -19,7 +19,7 @@ const phases = [
   'cli/commands/update/rewrite',
   'cli/commands/vacuity/examine',
 ];
-const sharedByPhases = 'model/|mask/secrets\\.ts$|system/random-word\\.ts$';
+const sharedByPhases = 'model/|page/sql/|mask/secrets\\.ts$|system/random-word\\.ts$';
 const tools = [
   '@20minutes/s3rver',
   '@axe-core/playwright',

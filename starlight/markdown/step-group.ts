@@ -45,7 +45,7 @@ export function toGroup(
   }));
   const html = (value: string): RootContent => ({ type: 'html', value });
   const ids = steps.map(({ id }) => id);
-  const { prelude, client, opening } = describeDialect({ ...first, code });
+  const { prelude, client, opening, closing } = describeDialect({ ...first, code });
   const properties = {
     className: ['step'],
     id: `step-${stepId}`,
@@ -56,6 +56,7 @@ export function toGroup(
     dataPrelude: prelude,
     dataClient: client,
     dataOpening: opening,
+    dataClosing: closing,
     dataInstruction: first.language === 'text',
   };
   return container('runbookStep', properties, [

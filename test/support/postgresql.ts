@@ -1,6 +1,6 @@
 // A PostgreSQL server of the tests' own, which listens only on a socket in a new folder.
 import { chownSync, existsSync, globSync, mkdtempSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { pollUntil } from '../../runner/shell/poll.ts';
 import { needs } from './needs.ts';
@@ -11,8 +11,16 @@ const programs = globSync('/usr/lib/postgresql/*/bin')
 
 export const needsPostgresql = needs('postgresql', programs !== undefined);
 
+/** The oldest supported psql and the current one, which `scripts/set-up.sh` installs from conda-forge. */
+export const psqlReleases = [14, 18].map((release) => {
+  const path = resolve(import.meta.dirname, `../../.cache/psql/${release}/bin/psql`);
+  return { release, path, needsIt: needs(`psql ${release}`, existsSync(path)) };
+});
+
+export type Postgresql = Awaited<ReturnType<typeof startPostgresql>>;
+
 /** The server refuses to run as root. */
-const nobody = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : undefined;
+export const nobody = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : undefined;
 
 export async function startPostgresql() {
   // Only their own user can enter the tests' temporary folder.
@@ -20,10 +28,14 @@ export async function startPostgresql() {
   if (nobody) chownSync(socket, nobody.uid, nobody.gid);
   const options = { ...nobody, cwd: socket, extendEnv: false, env: { LC_ALL: 'C.UTF-8' } };
   await execa(`${programs}/initdb`, ['-D', 'data', '-U', 'tester', '-A', 'trust', '-N'], options);
-  const server = execa(`${programs}/postgres`, ['-D', 'data', '-F', '-h', '', '-k', socket], {
-    ...options,
-    reject: false,
-  });
+  const server = execa(
+    `${programs}/postgres`,
+    ['-D', 'data', '-F', '-h', '', '-k', socket, '--max_prepared_transactions=2'],
+    {
+      ...options,
+      reject: false,
+    },
+  );
   const env = { PGHOST: socket, PGUSER: 'tester', PGDATABASE: 'postgres' };
   const query = async (sql: string): Promise<string> =>
     (await execa(`${programs}/psql`, ['-XAtc', sql], { env, extendEnv: false })).stdout;

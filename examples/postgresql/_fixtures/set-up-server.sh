@@ -10,6 +10,7 @@ pg_createcluster --locale C.UTF-8 15 main
 cat > /etc/postgresql/15/main/conf.d/replication.conf << END
 listen_addresses = '*'
 shared_buffers = 32MB
+max_prepared_transactions = 2
 primary_conninfo = 'host=$other user=ops'
 primary_slot_name = '${LAB_HOST//-/_}'
 wal_retrieve_retry_interval = 1s

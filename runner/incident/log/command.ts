@@ -22,6 +22,8 @@ export interface Dialect {
   readonly client?: string | undefined;
   /** The client reads these lines before the code. For SQL, they have `\getenv NAME NAME` for each variable. */
   readonly opening?: string | undefined;
+  /** The client reads this line after the code. */
+  readonly closing?: string | undefined;
 }
 
 export interface Command {
@@ -39,7 +41,7 @@ export function composeCommand(
   code: string,
   needs: readonly Need[],
   values: Values,
-  { prelude, client, opening }: Dialect = {},
+  { prelude, client, opening, closing }: Dialect = {},
 ): Command {
   const used = needs.filter(({ isForCheck }) => !isForCheck);
   const lacking = used.filter(({ name, isOptional }) => values[name] === undefined && !isOptional);
@@ -58,6 +60,7 @@ export function composeCommand(
     above.push(`${client} <<'END_OF_STEP'`);
     if (opening) above.push(...opening.split('\n').map((line) => setInPsql(line, used, values)));
     below.unshift('END_OF_STEP');
+    if (closing) below.unshift(closing);
   }
   if (prelude) above.unshift(prelude);
   // Copying nothing would leave the previous command in the clipboard.

@@ -3,7 +3,6 @@ import { findCommand } from '../../model/clients.ts';
 import { allSteps, includeUndos } from '../../model/outline.ts';
 import type { Parameter } from '../../model/parameter.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
-import { listSqlValues } from '../../model/sql-text.ts';
 import { namesNeededBy } from '../../model/step-variables.ts';
 import { listRequiredNames, usedNames } from '../../model/used-names.ts';
 import { secretNames } from '../../plan/secrets.ts';
@@ -140,10 +139,19 @@ function listUnusedNames(page: Runbook): readonly string[] {
 /** Returns what a reader's shell needs besides the values, so that the step does there what it has done in its test. */
 export function describeDialect(step: Step): Dialect {
   const dialect = { prelude: findPrelude(step), client: findCommand(step) };
-  if (step.language !== 'sql') return dialect;
-  const mode = step.risk === 'read-only' ? 'SET TRANSACTION READ ONLY; ' : '';
-  const values = listSqlValues(step.code).map((name) => `\\getenv ${name} ${name}`);
-  return { ...dialect, opening: [...values, `${mode}\\unset QUIET`].join('\n') };
+  if (step.sql === undefined) return dialect;
+  const { values, isOneTransaction, ends } = step.sql;
+  const open = (first: string) =>
+    [...values.map(({ name }) => `\\getenv ${name} ${name}`), `${first}\\unset QUIET`].join('\n');
+  if (!isOneTransaction) return { ...dialect, opening: open('') };
+  const isReadOnly = step.risk === 'read-only';
+  // With `--single-transaction`, psql 14 commits after an error of its own. But `\q` would pass over a `COMMIT`.
+  if (!isReadOnly && ends.length === 1) {
+    const closing = `${ends[0]?.lacksSemicolon ? '; ' : ''}\\set QUIET on \\\\ COMMIT;`;
+    return { ...dialect, opening: open('BEGIN; '), closing };
+  }
+  const client = dialect.client && `${dialect.client} --single-transaction`;
+  return { client, opening: open(isReadOnly ? 'SET TRANSACTION READ ONLY; ' : '') };
 }
 
 /** The runner's shell has `pipefail`. A reader needs it too where the status of a pipeline decides what runs next. */

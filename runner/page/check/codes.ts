@@ -143,9 +143,33 @@ export const checkCodes = {
       'An SQL step leaves the session or the read-only transaction that the runner has begun for it, or keeps a failure from ending it.',
     fix: 'Remove the statement. For another server, write another step with `client=`.',
   },
+  'check/sql-across-steps': {
+    severity: 'error',
+    meaning:
+      'A transaction, a setting or a temporary table is meant to last beyond its SQL step. Each step has its own connection, so the next one would run without it.',
+    fix: 'Put the statements that belong together into one step, or repeat the setting in each.',
+  },
+  'check/sql-unclosed': {
+    severity: 'error',
+    meaning: 'An SQL step ends inside a quote, a comment, an `\\if` or the data of `COPY`.',
+    fix: 'Close it. The data of `COPY` ends with a line that has only `\\.`.',
+  },
+  'check/sql-partial-change': {
+    severity: 'warning',
+    meaning:
+      'An SQL step has no transaction around it, because it has its own `BEGIN` or a statement that PostgreSQL refuses in one. An error would leave its other changes behind, and `SET LOCAL` has no effect.',
+    fix: 'Split the step. If its statements may take effect one by one, add `transaction=none`.',
+  },
+  'check/sql-frozen-statistics': {
+    severity: 'warning',
+    meaning:
+      'An SQL step reads `pg_stat_*` twice in one transaction. PostgreSQL keeps those figures until the transaction ends, so a counter would seem to stand still, and an ended session to go on.',
+    fix: 'Call `pg_stat_clear_snapshot()` between the reads, or write a step for each.',
+  },
   'check/unknown-client': {
     severity: 'error',
-    meaning: 'A step has a language or a `client=` for which the config names no command.',
+    meaning:
+      'A step has a language or a `client=` for which the config names no command, or the client of an `sql` step is that of another database.',
     fix: 'Correct the name, or add it to `clients` in the config.',
   },
   'check/hidden-failure': {

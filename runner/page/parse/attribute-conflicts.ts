@@ -4,9 +4,12 @@ import type { StepRisk } from '../../model/runbook.ts';
 import { statesChange } from '../../model/step-class.ts';
 import type { AttributeName, AttributeWords, BlockKind, FlagName } from './attribute-table.ts';
 import type { Report } from './diagnostics.ts';
+import { builtInLanguages } from './step-block.ts';
 
 interface Words {
   readonly kind: BlockKind;
+  /** As its fence names it. */
+  readonly language: string;
   readonly risk: StepRisk;
   readonly words: AttributeWords;
   readonly given: ReadonlySet<string>;
@@ -35,9 +38,21 @@ export function reportConflicts(step: Words, report: Report): void {
       client.nameSpan,
       'Unexpected `client` on a step for the shell, expected it on one such as `sql`',
     );
+  reportTransaction(step, report);
   const later = step.words.get('later');
   if (later !== undefined && !step.given.has('by'))
     report('parse/attribute-conflict', later.nameSpan, 'Unexpected `later` without `by=hand`');
+}
+
+function reportTransaction({ language, risk, words }: Words, report: Report): void {
+  const word = words.get('transaction');
+  if (word === undefined || (builtInLanguages.get(language) === 'sql' && risk !== 'read-only'))
+    return;
+  report(
+    'parse/attribute-conflict',
+    word.nameSpan,
+    'Unexpected `transaction`, expected it on an `sql` step that is not read-only',
+  );
 }
 
 const notByHand = ['timeout', 'within', 'stays', 'exit', 'duration', 'background'] as const;

@@ -38,6 +38,7 @@ export const attributes = {
     choices: risks,
   },
   client: slug('replica'),
+  transaction: { accepts: (value) => value === 'none', expected: '`none`', choices: ['none'] },
   timeout: wait('90s'),
   within: wait('30s'),
   every: wait('500ms'),

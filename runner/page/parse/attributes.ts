@@ -34,6 +34,7 @@ const defaultReadyMs = 30_000;
 export interface StepAttributes {
   readonly name?: string;
   readonly client: Step['client'];
+  readonly transaction?: 'none';
   readonly risk: StepRisk;
   readonly timeoutMs: number;
   readonly eventually?: NonNullable<Step['eventually']>;
@@ -61,7 +62,7 @@ export function readAttributes(fence: Fence, kind: BlockKind, report: Report): S
     parseWait(text(name) ?? '') ?? otherwise;
   const risk = (text('risk') ?? (words.has('by') ? 'mutating' : 'unclassed')) as StepRisk;
   const loop = readLoop(text('each') ?? '');
-  reportConflicts({ kind, risk, words, given }, report);
+  reportConflicts({ kind, language: fence.language, risk, words, given }, report);
   const isBackground = words.has('background');
   const everyMs = ms('every', defaultEveryMs);
   const duration = readDurationLimit(text('duration') ?? '');
@@ -69,6 +70,7 @@ export function readAttributes(fence: Fence, kind: BlockKind, report: Report): S
   return {
     ...(name !== undefined && { name }),
     client: text('client'),
+    ...(words.has('transaction') && { transaction: 'none' }),
     risk,
     timeoutMs: ms('timeout', defaultTimeoutMs),
     ...(words.has('within') &&

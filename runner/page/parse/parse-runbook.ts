@@ -15,6 +15,7 @@ import { type FrontMatter, locateValue, readFrontMatter } from './read-front-mat
 import { reportRemovedForms } from './removed-forms.ts';
 import { readSections } from './sections.ts';
 import { readSource, type SourceText, spanInLine } from './source-text.ts';
+import { withSqlFacts } from './sql-facts.ts';
 import { withNotes } from './step-notes.ts';
 
 export interface PageSource {
@@ -74,7 +75,8 @@ export function parseRunbook({ path, text, jqProblem }: PageSource): ParsedRunbo
     lines: source.lines,
     parameters: frontMatter.runbook?.parameters ?? [],
   };
-  const noted = withNotes(read.sections, source.lines, frontMatter.runbook?.refusals);
+  const withSql = withSqlFacts(read.sections, parameters);
+  const noted = withNotes(withSql, source.lines, frontMatter.runbook?.refusals);
   const sections = frontMatter.runbook?.tries === 1 ? allowOneTry(noted) : noted;
   return {
     runbook: {

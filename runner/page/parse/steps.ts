@@ -209,6 +209,7 @@ export class StepReader {
       risk,
       timeoutMs,
       ...(attributes.client && { client: attributes.client }),
+      ...(attributes.transaction && { transaction: attributes.transaction }),
       ...(eventually && { eventually }),
       ...(stays && { stays }),
       ...(background && { background }),

@@ -9,7 +9,7 @@ import type { PlacedStep } from './placed-step.ts';
 import { type Block, findUndoWord } from './step-block.ts';
 import { ownExpectations } from './step-expectations.ts';
 
-const allowed = new Set(['name', 'risk', 'timeout', 'exit', 'by', 'run', 'client']);
+const allowed = new Set(['name', 'risk', 'timeout', 'exit', 'by', 'run', 'client', 'transaction']);
 
 /** Gives the change its undo, and returns that. */
 export function attachUndo(
@@ -38,6 +38,7 @@ export function attachUndo(
     title: change.title,
     language: block.language,
     ...chooseClient(attributes.client, block, change),
+    ...(attributes.transaction && { transaction: attributes.transaction }),
     code: fence.content.join('\n'),
     codeLine: fence.line + 1,
     span: fence.span,

@@ -118,6 +118,12 @@ interface Style {
 const timeoutHint =
   'If the command needs longer, raise `timeout=`. If it keeps running, as a server does, mark the step `background`.';
 
+/** Matches PostgreSQL's errors for a statement that the parser could not see, such as one in a procedure. */
+const needsNoTransaction =
+  /ERROR: .*(?:cannot run inside a transaction block|invalid transaction termination)/;
+const transactionHint =
+  'If this is an `sql` step whose statements may take effect one by one, add `transaction=none`.';
+
 function troubleBlocks(report: StepReport, style: Style): readonly Block[] {
   const { paint, width } = style;
   const say = (text: string): Block => wrapText(text, width).map((part) => paint.red(part));
@@ -133,7 +139,8 @@ function troubleBlocks(report: StepReport, style: Style): readonly Block[] {
   return [
     place,
     lead !== undefined || mismatches.length === 0 ? say(lead ?? troubleMessage(report)) : [],
-    reason?.endsWith("(the step's `timeout`)") ? wrapText(timeoutHint, width) : [],
+    reason?.includes("(the step's `timeout`)") ? wrapText(timeoutHint, width) : [],
+    needsNoTransaction.test(report.stderr ?? '') ? wrapText(transactionHint, width) : [],
     ...mismatches.map((mismatch) => {
       const message = isSaid && mismatch === first ? troubleMessage(report) : messageOf(mismatch);
       return [...say(message), ...formatMismatch(mismatch, report, style)];

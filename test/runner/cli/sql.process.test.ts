@@ -1,10 +1,16 @@
 // SQL steps against a real PostgreSQL, from the command line and as a reader copies them.
-import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { chmodSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { block } from '../../support/judge-page.ts';
-import { needsPostgresql, startPostgresql } from '../../support/postgresql.ts';
+import { needsPgbouncer, startPgbouncer } from '../../support/pgbouncer.ts';
+import {
+  needsPostgresql,
+  type Postgresql,
+  psqlReleases,
+  startPostgresql,
+} from '../../support/postgresql.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { createReader } from '../incident/reader.ts';
 import { page, runCli, startCli } from './run-cli.ts';
@@ -29,13 +35,18 @@ const toHex = (value: string) => `is${Buffer.from(value).toString('hex')}\n`;
 /** Like ssh, this hands its arguments to a second shell. */
 const remote = '#!/bin/sh\nexec sh -c "$*"\n';
 
+/** Like psql behind `ssh`, this one outlives its step. It notes its exit code when it has ended. */
+const survivor = `#!/bin/sh
+exec setsid -w env -u RB_SESSION sh -c 'trap "" PIPE; psql "$@"; echo $? > ended' - "$@"
+`;
+
 function diagnose(folder: string, value: string) {
   writeFileSync(join(folder, 'alert.json'), JSON.stringify({ alertname: 'Stuck', value }));
   return runCli(folder, ['run', '--alert', 'alert.json', '--target', 'live']);
 }
 
 describe('an SQL step', needsPostgresql, () => {
-  let server: Awaited<ReturnType<typeof startPostgresql>>;
+  let server: Postgresql;
   beforeAll(async () => {
     server = await startPostgresql();
     await server.query('CREATE DATABASE other');
@@ -58,8 +69,9 @@ describe('an SQL step', needsPostgresql, () => {
       'runbook.config.mjs': `export const config = ${JSON.stringify(all)};`,
       'page.md': page(`## Steps\n\n${body}`, facts),
       remote,
+      survivor,
     });
-    chmodSync(join(folder, 'remote'), 0o755);
+    for (const name of ['remote', 'survivor']) chmodSync(join(folder, name), 0o755);
     return folder;
   }
 
@@ -109,12 +121,16 @@ ${block('sql risk=mutating', insert)}${anything}`;
     `SELECT set_config('transaction_read_only', 'off', true); ${insert}`,
     `SET default_transaction_read_only = off; COMMIT; ${insert}`,
     "ALTER SYSTEM SET work_mem = '1MB';",
+    `RESET transaction_read_only; ${insert}`,
+    `SELECT set_config('transaction_read_only', NULL, true); ${insert}`,
+    `SELECT 'COMMIT' \\gexec\n${insert}`,
   ])('that is read-only cannot write with %s', async (sql) => {
     await server.query(
       `CREATE OR REPLACE FUNCTION add_note() RETURNS void LANGUAGE sql AS $$ ${insert} $$`,
     );
     const body = block('sql risk=read-only', sql) + anything;
-    const { exitCode, output } = await run(await createProject(body));
+    const rules = { 'check/read-only-change': 'off' };
+    const { exitCode, output } = await run(await createProject(body, { rules }));
     expect(output).toMatch(/read-only transaction|before any query|sql-session|transaction block/);
     expect(exitCode).not.toBe(0);
     expect(await listNotes()).toBe('old');
@@ -133,23 +149,109 @@ ${block('sql risk=mutating', insert)}${anything}`;
     expect(await listNotes()).toBe('old');
   });
 
+  const late = slowly(0.3).repeat(7);
   test.for([
-    [slowly(600), 'statement timeout'],
-    [slowly(0.3).repeat(5), 'The step has timed out'],
-  ] as const)('is not committed late by a psql that outlives it: %s', async ([code, error]) => {
-    const sql = `sh -c 'echo "$@" >call; cat >script' - psql`;
-    const body = block('sql risk=mutating timeout=1s', code) + anything;
-    const cwd = await createProject(body, { clients: { sql } });
-    await run(cwd);
-    const late = await execa('sh', ['call'], {
-      cwd,
-      env: { ...server.env, PATH: process.env['PATH'] },
-      extendEnv: false,
-      inputFile: join(cwd, 'script'),
-      reject: false,
-    });
-    expect(late.stderr).toContain(error);
+    ['its one statement', slowly(600)],
+    ['its statements', late],
+    ['its own transaction', `BEGIN; ${late} COMMIT;`],
+    ['a transaction that it quits', `${late} \\q`],
+    ['the way to a condition', `BEGIN; ${late}\n\\if true\nCOMMIT;\n\\else\nROLLBACK;\n\\endif`],
+  ] as const)(
+    'that times out in %s is not committed by a psql that outlives it',
+    async ([, code]) => {
+      const body = block('sql risk=mutating timeout=1s', code) + anything;
+      const folder = await createProject(body, { clients: { sql: './survivor' } });
+      expect(await run(folder)).toMatchObject({ exitCode: 1 });
+      await expect.poll(() => existsSync(join(folder, 'ended'))).toBe(true);
+      expect(await listNotes()).toBe('old');
+    },
+  );
+
+  test.for([insert, `VACUUM notes; ${insert}`])(
+    'that times out at a paused pooler does not run later: %s',
+    needsPgbouncer,
+    async (code) => {
+      const pooler = await startPgbouncer(server);
+      const clients = { sql: `./survivor -p ${pooler.port}` };
+      const body = (limit: string) => block(`sql risk=mutating timeout=${limit}`, code) + anything;
+      expect(await run(await createProject(body('1m'), { clients }))).toMatchObject({
+        exitCode: 0,
+      });
+      await pooler.order('PAUSE');
+      const folder = await createProject(body('1s'), { clients });
+      expect((await run(folder)).output).toContain('Timed out');
+      await pooler.order('RESUME');
+      await expect.poll(() => existsSync(join(folder, 'ended'))).toBe(true);
+      expect(await listNotes()).toBe('old new');
+    },
+  );
+
+  test.for([
+    ['', false],
+    ['transaction=none', true],
+  ] as const)('with "%s" says after a timeout whether it may go on', async ([words, mayGoOn]) => {
+    const body = block(`sql risk=mutating timeout=1s ${words}`, late) + anything;
+    const { output } = await run(await createProject(body));
+    expect(output).toContain('Timed out');
+    expect(/may\s+still\s+be\s+running/.test(output)).toBe(mayGoOn);
+  });
+
+  test('says that its change may have taken effect if it times out in the commit', async () => {
+    const wait = (standby: string) =>
+      server
+        .query(`ALTER SYSTEM SET synchronous_standby_names = '${standby}'`)
+        .then(() => server.query('SELECT pg_reload_conf()'));
+    await wait('absent');
+    onTestFinished(async () => void (await wait('')));
+    const body = block('sql risk=mutating timeout=3s', insert) + anything;
+    expect((await run(await createProject(body))).output).toContain('The COMMIT had been sent');
+  });
+
+  test.for([
+    ['500ms', '500ms'],
+    ['5min', '1min'],
+    ['0', '1min'],
+  ] as const)("has the lower of its limit and the server's %s", async ([ofServer, lower]) => {
+    const show = (words: string) =>
+      block(`sql ${words}`, 'SHOW statement_timeout;') +
+      block('text expect', '...', ` ${lower}`, '(1 row)');
+    const body = ['risk=read-only', 'risk=mutating', 'risk=mutating transaction=none'].map(show);
+    const env = { ...server.env, PGOPTIONS: `-c statement_timeout=${ofServer}` };
+    expect(await run(await createProject(body.join(''), { env }))).toMatchObject({ exitCode: 0 });
+  });
+
+  test('runs a procedure that commits only with `transaction=none`', async () => {
+    await server.query(
+      `CREATE OR REPLACE PROCEDURE add_for_good() LANGUAGE plpgsql AS $$ BEGIN ${insert} COMMIT; END $$`,
+    );
+    const call = (words: string) =>
+      createProject(block(`sql risk=mutating ${words}`, 'CALL add_for_good();') + anything);
+    expect((await run(await call(''))).output).toContain('transaction=none');
     expect(await listNotes()).toBe('old');
+    expect(await run(await call('transaction=none'))).toMatchObject({ exitCode: 0 });
+    expect(await listNotes()).toBe('old new');
+  });
+
+  test('names the line of an error after its own commit', async () => {
+    const body = block('sql risk=mutating', `BEGIN; ${insert} COMMIT;`, 'SELECT txet;') + anything;
+    expect((await run(await createProject(body))).output).toContain('psql:<stdin>:14: ERROR');
+  });
+
+  test('fails if psql ends before the commit', async () => {
+    const body = block('sql risk=mutating', insert, "\\set stop '\\\\q'", ':stop') + anything;
+    const { exitCode, output } = await run(await createProject(body));
+    expect(output).toContain('psql has ended before the end of the step');
+    expect(exitCode).toBe(1);
+    expect(await listNotes()).toBe('old');
+  });
+
+  test("gets psql's own variables, unless the page has one of that name", async () => {
+    const body =
+      block('sql risk=read-only', "SELECT :'USER' || ' ' || :'DBNAME' || ' ' || :'HOST' AS text;") +
+      block('text expect', '...', ' tester postgres db-a', '(1 row)');
+    const facts = '  parameters:\n    HOST: { description: A host., default: db-a }\n';
+    const folder = await createProject(body, { env: { ...server.env, USER: 'login' } }, facts);
+    expect(await run(folder)).toMatchObject({ exitCode: 0 });
   });
 
   test('is ended in the server when the runner is killed', async () => {
@@ -258,6 +360,22 @@ ${block('sql risk=mutating', insert)}${anything}`;
     expect(await reader.paste('it', output)).toMatchObject([{ outcome: 'fail' }]);
     expect(await listNotes()).toBe('old');
   });
+
+  for (const { release, path, needsIt } of psqlReleases)
+    test.for([
+      [`${insert}\n\\copy notes FROM 'missing'`, 'old'],
+      ['COPY notes FROM stdin;\nnew\n\\.', 'old new'],
+      [`${insert.replace(';', '')} -- the end`, 'old new'],
+      [`${insert}\n\\q`, 'old new'],
+    ] as const)(
+      `that a reader copies is whole with psql ${release}: %j`,
+      needsIt,
+      async ([code, notes]) => {
+        const reader = createReader([page(block('sql name=it risk=mutating', code) + anything)]);
+        await paste(reader.offer('it').command.text, `PATH=${dirname(path)}:$PATH`);
+        expect(await listNotes()).toBe(notes);
+      },
+    );
 });
 
 test('a config adds a language', async () => {

@@ -1,7 +1,7 @@
 // SQL blocks that were written for people. They may have placeholders, or be a session of psql with its output.
 
-import { hideQuotes, listStatements } from '../../../model/sql-text.ts';
 import { isPlainQuery } from '../../../page/check/changes/plain-query.ts';
+import { readSqlScript } from '../../../page/sql/script.ts';
 import type { ProseContext } from './from-prose.ts';
 import { type Block, type Converted, readOnlyRisk, statedRisk, unknownRisk } from './page.ts';
 import { findTemplate } from './untyped.ts';
@@ -9,7 +9,8 @@ import { findTemplate } from './untyped.ts';
 /** Matches the prompts of psql, such as `shop=# `, `shop-> ` and `shop(# `. */
 const prompt = /^[\w-]+[=(*!-]{1,2}[#>] ?/;
 const statement =
-  /^(?:\\(?![c!]\b|connect|!)|(?:select|with|show|table|explain|insert|update|delete|merge|create|alter|drop|truncate|grant|revoke|set|reset|vacuum|analyze|reindex|cluster|checkpoint|refresh|call|do|begin|commit|rollback|lock|copy|comment)\b)/i;
+  /^(?:select|with|show|table|explain|insert|update|delete|merge|create|alter|drop|truncate|grant|revoke|set|reset|vacuum|analyze|reindex|cluster|checkpoint|refresh|call|do|begin|commit|rollback|lock|copy|comment)\b/i;
+const omission = /\.\.\.|^\(\d+ rows?\)$/m;
 
 export function fromSql(block: Block, context: ProseContext): Converted {
   const { fence, info, content, line } = block;
@@ -43,12 +44,14 @@ export function fromSql(block: Block, context: ProseContext): Converted {
   return { lines: [fence + words, ...code.split('\n'), fence, ...example], steps: 1 };
 }
 
-/** Output and omissions, such as `(1 row)` and `...`, are no statements. */
+/** Output and omissions, such as `(1 row)` and `...`, are no statements. One with a placeholder is, though the parser refuses it. */
 function isComplete(code: string): boolean {
-  const statements = listStatements(code);
-  return (
-    statements.length > 0 &&
-    statements.every(({ text }) => statement.test(text)) &&
-    !/\.\.\.|^\(\d+ rows?\)$/m.test(hideQuotes(code))
-  );
+  const { parts, unclosed } = readSqlScript(code);
+  const isStatement = (part: (typeof parts)[number]): boolean => {
+    if (part.kind === 'command') return !/^(?:c|connect|!.*)$/.test(part.name);
+    return (
+      part.node !== undefined || (statement.test(part.text.trim()) && !omission.test(part.text))
+    );
+  };
+  return parts.length > 0 && unclosed === undefined && parts.every(isStatement);
 }

@@ -1,7 +1,7 @@
 // Turns text such as `<pod-name>` in commands into parameters.
 
 import { isReservedVariable } from '../../../model/reserved-variables.ts';
-import { hideComments } from '../../../model/sql-text.ts';
+import { readSqlScript } from '../../../page/sql/script.ts';
 
 export interface ImportedParameter {
   readonly description: string;
@@ -69,7 +69,7 @@ export class Placeholders {
       quoted,
       (_, quote: string, text: string) => `:${quote}${this.#declare(text)}${quote}`,
     );
-    return { code, left: hideComments(code).match(placeholder) ?? [] };
+    return { code, left: readSqlScript(code).uncommented.match(placeholder) ?? [] };
   }
 
   /** `open`: the quotes and parentheses that are open, innermost last. */

@@ -33,6 +33,16 @@ export interface ProgramChange extends RecognisedChange {
   readonly start: number;
 }
 
+/** Returns the gravest change among the statements that a program in any language hands to a database. */
+export function queryChange(code: string): ProgramChange | undefined {
+  return gravest(
+    [...code.matchAll(queries)].map(({ 2: sql = '', index }) => {
+      const change = statementChange(sql);
+      return change && { ...change, start: index };
+    }),
+  );
+}
+
 /** `shellChange` recognises the command lines that the program starts. */
 export function programChange(
   language: ProgramLanguage,
@@ -51,7 +61,7 @@ export function programChange(
   }
   const request = method.exec(code);
   if (request !== null) note(mutating(request[1]?.toUpperCase() ?? ''), request.index);
-  for (const { 2: sql = '', index } of code.matchAll(queries)) note(statementChange(sql), index);
+  found.push(queryChange(code));
   for (const { 1: args = '', index } of code.matchAll(starts)) {
     const [first = '', ...rest] = [...args.matchAll(strings)].map(([, , text = '']) => text);
     const words = [first, ...rest.map((word) => `'${word.replaceAll("'", '')}'`)];

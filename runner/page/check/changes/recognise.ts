@@ -4,6 +4,7 @@ import { includeUndos } from '../../../model/outline.ts';
 import { listSteps } from '../../../model/run-order.ts';
 import type { RecognisedChange, Runbook, Step } from '../../../model/runbook.ts';
 import { isChange } from '../../../model/step-class.ts';
+import { listStatements, readSqlScript } from '../../sql/script.ts';
 import { optionValue } from '../shell/inner-commands.ts';
 import { findOuterNames } from '../shell/outer-names.ts';
 import { Scope } from '../shell/scope.ts';
@@ -12,7 +13,8 @@ import { gravest, isRehearsal, mutating, type Recogniser } from './change.ts';
 import { fileChange } from './files.ts';
 import { requestChange } from './http.ts';
 import { optionChange, signalChange } from './options.ts';
-import { type ProgramChange, programChange } from './programs.ts';
+import { findSqlChange } from './postgresql.ts';
+import { type ProgramChange, programChange, queryChange } from './programs.ts';
 import { databaseChange, statementChange } from './sql.ts';
 import { verbChange } from './verbs.ts';
 
@@ -48,6 +50,7 @@ export function tracePage(page: Runbook): readonly StepTrace[] {
   const scope = new Scope();
   return includeUndos(listSteps(page, 'setup', 'body', 'teardown')).map((step) => {
     if (step.language === 'text' || step.isByHand) return { step, events: [], changes: [] };
+    if (step.language === 'sql') return { step, events: [], changes: listSqlChanges(step) };
     if (step.language !== 'shell') {
       const change = clientChange(step);
       const changes = change && [{ ...change, at: { start: change.start, end: change.start + 1 } }];
@@ -59,14 +62,38 @@ export function tracePage(page: Runbook): readonly StepTrace[] {
   });
 }
 
-/** Nothing is known of a language that a config has added. */
-function clientChange({ language, code }: Step): ProgramChange | undefined {
+function listSqlChanges({ code }: Step): readonly FoundChange[] {
+  return listStatements(readSqlScript(code)).flatMap((statement) => {
+    const change = findSqlChange(statement);
+    if (change === undefined) return [];
+    const start = statement.start + locate(change, statement.text);
+    return { ...change, at: { start, end: start + change.command.length } };
+  });
+}
+
+/**
+ * A language that a config has added counts as the input of its client in a shell step. If that client is a script of
+ * the team's own, only a destruction is plain enough.
+ */
+function clientChange({ language, code, command = language }: Step): ProgramChange | undefined {
   if (language === 'python' || language === 'node')
     return programChange(language, code, shellChange);
-  const change = language === 'sql' ? statementChange(code) : undefined;
-  if (change === undefined) return undefined;
-  const start = code.toUpperCase().indexOf(change.command.toUpperCase());
-  return { ...change, start: Math.max(start, 0) };
+  const feed = (client: string) => shellChange(`${client} <<'END_OF_STEP'\n${code}\nEND_OF_STEP`);
+  const guesses = [
+    feed(language),
+    feed(`${language}-cli`),
+    statementChange(code),
+    queryChange(code),
+  ];
+  const change = gravest([
+    feed(command),
+    ...guesses.filter((each) => each?.risk === 'destructive'),
+  ]);
+  return change && { ...change, start: locate(change, code) };
+}
+
+function locate({ command }: RecognisedChange, code: string): number {
+  return Math.max(code.toUpperCase().indexOf(command.toUpperCase()), 0);
 }
 
 function shellChange(code: string): RecognisedChange | undefined {

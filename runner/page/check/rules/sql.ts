@@ -1,45 +1,70 @@
 // Finds what would defeat the guarantees of an SQL step: its values, its server and its transaction.
 import { allSteps, includeUndos } from '../../../model/outline.ts';
 import type { Step } from '../../../model/runbook.ts';
-import {
-  controlsTransaction,
-  hideComments,
-  listSqlVariables,
-  listStatements,
-} from '../../../model/sql-text.ts';
 import { namesSetBy } from '../../../model/step-variables.ts';
+import { listStatements, readSqlScript, type SqlStatement } from '../../sql/script.ts';
+import { followTransactions, readControl } from '../../sql/transactions.ts';
+import { resultVariables } from '../../sql/variables.ts';
 import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
-
-type Finding = Omit<Violation, 'span'> & { readonly start: number; readonly end: number };
+import { findLostState } from '../sql/across-steps.ts';
+import { type Finding, quoteStart } from '../sql/finding.ts';
+import { findFrozenStatistics } from '../sql/statistics.ts';
+import { findPartialChange, findUnbalanced } from '../sql/transactions.ts';
 
 export function* sql({ runbook, traces, lines }: CheckedPage): Iterable<Violation> {
   const known = new Set([
     ...(runbook.runbook?.parameters ?? []).map(({ name }) => name),
     ...includeUndos(allSteps(runbook)).flatMap(namesSetBy),
   ]);
-  for (const { step } of traces) {
-    if (step.language !== 'sql' || step.isByHand) continue;
-    for (const { start, end, ...finding } of [...findValues(step, known), ...findEscapes(step)])
-      yield { ...finding, span: codeSpan(lines, step, { start, end }) };
+  const steps = traces.flatMap(({ step }) =>
+    step.language === 'sql' && !step.isByHand ? step : [],
+  );
+  for (const [index, step] of steps.entries()) {
+    const findings = [
+      ...findUnclosed(step),
+      ...findValues(step, known),
+      ...findEscapes(step),
+      ...(step.risk === 'read-only' ? findWritable(step) : findUnbalanced(step)),
+      ...findPartialChange(step),
+      ...findLostState(step, steps.slice(index + 1)),
+      ...findFrozenStatistics(step),
+    ];
+    for (const { at, ...finding } of findings)
+      yield { ...finding, span: codeSpan(lines, step, at) };
   }
+}
+
+/** psql would take what the runner sends after the step for a part of it. */
+function* findUnclosed({ code }: Step): Iterable<Finding> {
+  const script = readSqlScript(code);
+  const { openCondition } = followTransactions(script);
+  const at = script.unclosed ?? (openCondition && { ...openCondition, expected: '\\endif' });
+  if (at === undefined) return;
+  const message = `Unexpected end of the SQL step, expected \`${at.expected}\``;
+  yield { code: 'check/sql-unclosed', at, message };
 }
 
 /** Matches `$SLOT`, `${SLOT}` and `':SLOT'`, which psql sends as they are. */
 const unreplaced = /(?<![\w$])\$\{?([A-Z]\w*)\b\}?(?!\$)|':([A-Z]\w*)'/g;
 
 function* findValues({ code }: Step, known: ReadonlySet<string>): Iterable<Finding> {
-  const describe = (name: string, start: number, end: number, reason: string): Finding => ({
+  const { variables, uncommented } = readSqlScript(code);
+  const describe = (name: string, at: Finding['at'], reason: string): Finding => ({
     code: 'check/sql-value',
-    start,
-    end,
-    message: `Unexpected \`${code.slice(start, end)}\` in SQL, expected \`:'${name}'\`: ${reason}`,
+    at,
+    message: `Unexpected \`${code.slice(at.start, at.end)}\` in SQL, expected \`:'${name}'\`: ${reason}`,
     hint: `for the name of a table or a column, write \`:"${name}"\``,
   });
-  for (const { name, isBare, start, end } of listSqlVariables(code))
-    if (isBare && known.has(name)) yield describe(name, start, end, 'its value would be executed');
-  for (const { 0: text, 1: shell, 2: quoted, index } of hideComments(code).matchAll(unreplaced)) {
+  for (const at of variables.filter(({ name }) => known.has(name))) {
+    if (resultVariables.has(at.name)) {
+      const message = `Unexpected value \`${at.name}\` in SQL, expected another name: psql overwrites this variable`;
+      yield { code: 'check/sql-value', at, message };
+    } else if (at.isBare) yield describe(at.name, at, 'its value would be executed');
+  }
+  for (const { 0: text, 1: shell, 2: quoted, index } of uncommented.matchAll(unreplaced)) {
     const name = shell ?? quoted ?? '';
-    if (known.has(name)) yield describe(name, index, index + text.length, 'nothing replaces it');
+    const at = { start: index, end: index + text.length };
+    if (known.has(name)) yield describe(name, at, 'nothing replaces it');
   }
 }
 
@@ -61,20 +86,28 @@ const escapes = [
   },
 ];
 
-const leavesReadOnly = {
-  form: controlsTransaction,
-  reason: 'a read-only step already runs in a transaction, and must stay in it',
-  hint: 'remove the statement',
-};
-
-function* findEscapes({ code, risk }: Step): Iterable<Finding> {
-  const forbidden = risk === 'read-only' ? [...escapes, leavesReadOnly] : escapes;
-  for (const { text, start } of listStatements(code)) {
-    for (const { form, reason, hint } of forbidden) {
-      const [found] = form.exec(text) ?? [];
+function* findEscapes({ code }: Step): Iterable<Finding> {
+  for (const { kind, start, end } of readSqlScript(code).parts) {
+    for (const { form, reason, hint } of kind === 'command' ? escapes : []) {
+      const [found] = form.exec(code.slice(start, end)) ?? [];
       if (found === undefined) continue;
       const message = `Unexpected \`${found}\` in an SQL step: ${reason}`;
-      yield { code: 'check/sql-session', start, end: start + found.length, message, hint };
+      yield { code: 'check/sql-session', at: { start, end: start + found.length }, message, hint };
     }
   }
+}
+
+function* findWritable({ code }: Step): Iterable<Finding> {
+  for (const statement of listStatements(readSqlScript(code))) {
+    if (readControl(statement) === undefined && !setsMode(statement)) continue;
+    const { text, at } = quoteStart(statement);
+    const message = `Unexpected \`${text}\` in an SQL step: a read-only step already runs in a transaction, and must stay in it`;
+    yield { code: 'check/sql-session', at, message, hint: 'remove the statement' };
+  }
+}
+
+function setsMode({ node }: SqlStatement): boolean {
+  if (node === undefined || !('VariableSetStmt' in node)) return false;
+  const { name, kind } = node.VariableSetStmt;
+  return name === 'TRANSACTION' || (name === 'transaction_read_only' && kind !== 'VAR_SET_VALUE');
 }

@@ -37,8 +37,7 @@ function mayOnlyRead(command: string, rest: string): boolean {
 /** An alert runs a read-only step without asking anybody, so it must have no other change either, such as `rm`. */
 export function* readOnlyChange({ traces, lines }: CheckedPage): Iterable<Violation> {
   for (const { step, changes } of traces) {
-    // The server itself refuses a change in such a step.
-    if (step.risk !== 'read-only' || step.language === 'sql') continue;
+    if (step.risk !== 'read-only') continue;
     const change = changes.find(
       ({ risk, command, at }) =>
         risk === 'mutating' && !mayOnlyRead(command, step.code.slice(at.start)),
