@@ -1,6 +1,6 @@
 // Lists the files of a project that git does not ignore.
 import { spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, lstatSync, readdirSync, readFileSync, type Stats, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import ignore, { type Ignore } from 'ignore';
 import { findRepository } from './repository.ts';
@@ -16,30 +16,23 @@ export const toolLeftovers: ReadonlySet<string> = new Set([
   stateFolder,
 ]);
 
-/** A folder outside a repository may be no project at all, but a home or the root of a disk. */
-const entriesWithoutGit = 5_000;
+/** A folder that git does not look after may be no project at all, but a home or the root of a disk. */
+const withoutGit = { entries: 5_000, bytes: 256 * 1024 * 1024 };
 
 /**
  * Returns the absolute paths of the files in the repository of `folder`, or below `folder` if git does not look after it.
- * Undefined if there are too many to tell.
+ * Undefined if there are too many to tell. A path may be that of a deleted file.
  */
 export function listProjectFiles(folder: string): readonly string[] | undefined {
   const repository = findRepository(folder);
   const known = repository === undefined ? undefined : askGit(repository);
+  if (known === undefined) return listWithoutGit(repository ?? folder);
   // Git lists nothing in a folder that it ignores as a whole.
-  if (known?.some((file) => file.startsWith(join(folder, '/')))) return known;
-  const top = known === undefined ? (repository ?? folder) : folder;
-  const files: string[] = [];
-  let entries = 0;
-  for (const { path, isFolder } of walk(top, [])) {
-    entries += 1;
-    if (entries > entriesWithoutGit) return undefined;
-    if (!isFolder) files.push(path);
-  }
-  return files;
+  if (!known.some((file) => file.startsWith(join(folder, '/')))) return listWithoutGit(folder);
+  return expandFolders(known);
 }
 
-/** Undefined if git is missing, or refuses the repository. A path may be that of a link or of a deleted file. */
+/** Undefined if git is missing, or refuses the repository. */
 function askGit(repository: string): readonly string[] | undefined {
   const { status, stdout } = spawnSync(
     'git',
@@ -50,16 +43,35 @@ function askGit(repository: string): readonly string[] | undefined {
   return stdout
     .split('\0')
     .filter((name) => name !== '' && !name.split('/').some((part) => toolLeftovers.has(part)))
-    .flatMap((name) => {
-      const path = join(repository, name);
-      // Git names a submodule, but not its files.
-      const isRepository = isFolder(path) && existsSync(join(path, '.git'));
-      return (isRepository ? askGit(path) : undefined) ?? path;
-    });
+    .map((name) => join(repository, name));
 }
 
-function isFolder(path: string): boolean {
-  return existsSync(path) && statSync(path).isDirectory();
+/** Git names a submodule, or a link to a folder, but not its files. */
+function expandFolders(paths: readonly string[]): readonly string[] | undefined {
+  const lists = paths.map((path) => {
+    if (!findEntry(path)?.isDirectory()) return [path];
+    const isSubmodule = !lstatSync(path).isSymbolicLink() && existsSync(join(path, '.git'));
+    const known = isSubmodule ? askGit(path) : undefined;
+    return known === undefined ? listWithoutGit(path) : expandFolders(known);
+  });
+  return lists.every((list) => list !== undefined) ? lists.flat() : undefined;
+}
+
+function listWithoutGit(folder: string): readonly string[] | undefined {
+  const files: string[] = [];
+  let [entries, bytes] = [0, 0];
+  for (const { path, found } of walk(folder, [])) {
+    entries += 1;
+    bytes += found.size;
+    if (entries > withoutGit.entries || bytes > withoutGit.bytes) return undefined;
+    if (found.isFile()) files.push(path);
+  }
+  return files;
+}
+
+/** Follows links. Undefined if the path leads nowhere. */
+function findEntry(path: string): Stats | undefined {
+  return existsSync(path) ? statSync(path) : undefined;
 }
 
 /** The rules of one `.gitignore`. */
@@ -72,17 +84,17 @@ interface IgnoreFile {
 function* walk(
   folder: string,
   above: readonly IgnoreFile[],
-): Generator<{ readonly path: string; readonly isFolder: boolean }> {
+): Generator<{ readonly path: string; readonly found: Stats }> {
   const own = join(folder, '.gitignore');
   const ignoreFiles = existsSync(own)
     ? [{ folder, rules: ignore({ ignorecase: false }).add(readFileSync(own, 'utf8')) }, ...above]
     : above;
-  for (const entry of readdirSync(folder, { withFileTypes: true })) {
-    const found = { path: join(folder, entry.name), isFolder: entry.isDirectory() };
-    if (toolLeftovers.has(entry.name) || isIgnored(found.path, found.isFolder, ignoreFiles))
-      continue;
-    yield found;
-    if (found.isFolder) yield* walk(found.path, ignoreFiles);
+  for (const name of readdirSync(folder)) {
+    const path = join(folder, name);
+    const found = toolLeftovers.has(name) ? undefined : findEntry(path);
+    if (found === undefined || isIgnored(path, found.isDirectory(), ignoreFiles)) continue;
+    yield { path, found };
+    if (found.isDirectory()) yield* walk(path, ignoreFiles);
   }
 }
 

@@ -82,7 +82,6 @@ export class FileDigests {
 
   #digestOne(file: string): string {
     const found = existsSync(file) ? statSync(file) : undefined;
-    if (found?.isDirectory()) return this.digest(listBelow(file, []));
     // Git also lists deleted files, and links that lead nowhere.
     if (!found?.isFile()) return '';
     const version = `${found.size} ${found.mtimeMs} ${found.ctimeMs}`;

@@ -76,6 +76,16 @@ test('a script counts above the folder of the config, and in a repository within
   }
 });
 
+test('a file counts behind a link, and a circle of links ends', async () => {
+  const setUp =
+    'mkdir outside; cd project; git init --quiet; ln -s ../outside linked; ln -s . ../outside/again';
+  const { folder, judge, write } = await createProject(setUp, 'project');
+  await runCli(folder, ['run', 'docs']);
+  expect(await judge()).toBe(0);
+  write('../outside/status.sh');
+  expect(await judge()).toBe(3);
+});
+
 test('a run that changes a file of the project does not hold, and both commands say why', async () => {
   const text = page(check('look', '"$(date +%N | tee stamp | wc -l)"', '1'));
   const { folder } = await createProject('git init --quiet', '.', { 'docs/a.md': text });
@@ -88,8 +98,14 @@ test('a run that changes a file of the project does not hold, and both commands 
   });
 });
 
-test('outside a repository, a folder with too many files runs its pages, and none holds', async () => {
-  const { folder, judge } = await createProject('mkdir many; cd many; seq 5000 | xargs touch');
-  expect((await runCli(folder, ['run', 'docs', '--reuse'])).exitCode).toBe(0);
-  expect(await judge()).toBe(3);
-});
+test.for([
+  ['many', 'mkdir many; cd many; seq 5000 | xargs touch'],
+  ['large', 'truncate -s 1G disk.img'],
+] as const)(
+  'outside a repository, a page runs beside too %s files, and does not hold',
+  async ([, setUp]) => {
+    const { folder, judge } = await createProject(setUp);
+    expect((await runCli(folder, ['run', 'docs', '--reuse'])).exitCode).toBe(0);
+    expect(await judge()).toBe(3);
+  },
+);
