@@ -3,12 +3,11 @@
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { addLocale, configPaths, findRoute, type PluginRoute } from '../runner/index.ts';
-import { readSiteResults } from './data/site-results.ts';
 import type { Options } from './options.ts';
 import { ownFile } from './own-file.ts';
 import { finishSite } from './postbuild/finish.ts';
 import { reloadOnChanges, showMistakes } from './vite/dev-server.ts';
-import { LiveResults } from './vite/live-results.ts';
+import { ResultsReader } from './vite/results-reader.ts';
 import { type Site, virtualModules } from './vite/virtual-modules.ts';
 
 /** Files in routes/, named as for Astro's router, that have no address of their own to move. */
@@ -39,15 +38,14 @@ function placeRoutes({ layout }: Site): readonly { pattern: string; entrypoint: 
 }
 
 export function runbooksIntegration(options: Options, site: Site): AstroIntegration {
-  const source = { ...site, record: options.record };
-  const live = new LiveResults(source);
+  const results = new ResultsReader({ ...site, record: options.record });
   return {
     name: 'starlight-runbooks',
     hooks: {
       'astro:config:setup': ({ command, addWatchFile, injectRoute, updateConfig }) => {
         // Astro starts anew when one of these changes, because the config also says how pages are shown.
         for (const file of configPaths(site.root)) addWatchFile(file);
-        const readResults = () => (command === 'dev' ? live.show() : readSiteResults(source));
+        if (command === 'build') results.prepare();
         for (const route of placeRoutes(site)) injectRoute(route);
         for (const file of routes) {
           const pattern = `/${file.replace(/(\/index)?\.(astro|ts)$/, '')}`;
@@ -59,13 +57,13 @@ export function runbooksIntegration(options: Options, site: Site): AstroIntegrat
         updateConfig({
           vite: {
             build: { chunkSizeWarningLimit: 1500 },
-            plugins: [virtualModules(options, site, readResults)],
+            plugins: [virtualModules(options, site, results)],
           },
         });
       },
       'astro:server:setup': ({ server }) => {
         showMistakes(server, site);
-        reloadOnChanges(server, site, live);
+        reloadOnChanges(server, site, results);
       },
       // Starlight puts the integrations of plugins after itself, so its Pagefind has finished.
       'astro:build:done': ({ dir }) => finishSite(fileURLToPath(dir), site, options),

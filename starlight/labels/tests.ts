@@ -96,6 +96,6 @@ export const testLabels = {
   'figures.allChanged': 'Programs or other inputs have changed since.',
   'figures.scenarios_one': 'One scenario has run{{hosts}}: {{ends}}.',
   'figures.scenarios_other': 'So far, {{count}} scenarios have run{{hosts}}: {{ends}}.',
-  'figures.further_one': 'One has run{{hosts}}: {{ends}}.',
-  'figures.further_other': '{{count}} have run{{hosts}}: {{ends}}.',
+  'figures.further_one': 'Also, one has run{{hosts}}: {{ends}}.',
+  'figures.further_other': 'Also, {{count}} have run{{hosts}}: {{ends}}.',
 } as const;

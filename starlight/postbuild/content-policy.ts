@@ -2,11 +2,10 @@
 // address for what lies beside it. Each page has its own. /_headers lists no hashes, because some hosts drop long lines:
 // https://developers.cloudflare.com/pages/configuration/headers/
 import { createHash } from 'node:crypto';
-import { writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Element } from 'hast';
-import { elementsOf, parseHtml } from './html.ts';
-import { changePages } from './site-files.ts';
+import type { Element, Root } from 'hast';
+import { elementsOf, parseHtml, toHtml } from './html.ts';
 
 interface Hashes {
   readonly scripts: ReadonlySet<string>;
@@ -15,18 +14,36 @@ interface Hashes {
   readonly attributes: ReadonlySet<string>;
 }
 
-export async function writeContentPolicy(site: string): Promise<void> {
-  await changePages(site, (html, path) => {
-    const elements = elementsOf(parseHtml(html));
-    const hashes = hashesOf(elements);
-    const content = policy(hashes).replaceAll('"', '&quot;');
-    // Before everything that it is about. The rest of the page keeps its bytes.
-    const charset = elements.find(({ properties }) => properties['charSet'] !== undefined);
-    const at = charset?.position?.end.offset;
-    if (at === undefined)
-      throw new Error(`\`${path}\` has no \`<meta charset>\` to put its content policy after`);
-    return `${html.slice(0, at)}<meta http-equiv="content-security-policy" content="${content}">${html.slice(at)}`;
-  });
+/** Returns the page with its policy, and otherwise the same bytes. `path` is for the message. */
+function addPolicy(html: string, path: string): string {
+  const elements = elementsOf(parseHtml(html));
+  return insertPolicy(html, elements, findCharset(elements, path).position?.end.offset);
+}
+
+/** Returns the text of a page that is parsed already, with its policy. Parsing is the slowest part of this step. */
+export function formatWithPolicy(page: Root, path: string): string {
+  const elements = elementsOf(page);
+  const html = toHtml(page.children);
+  const charset = toHtml([findCharset(elements, path)]);
+  return insertPolicy(html, elements, html.indexOf(charset) + charset.length);
+}
+
+/** The policy must come before everything that it is about. */
+function findCharset(elements: readonly Element[], path: string): Element {
+  const charset = elements.find(({ properties }) => properties['charSet'] !== undefined);
+  if (charset !== undefined) return charset;
+  throw new Error(`\`${path}\` has no \`<meta charset>\` to put its content policy after`);
+}
+
+function insertPolicy(html: string, elements: readonly Element[], at: number | undefined): string {
+  const content = policy(hashesOf(elements)).replaceAll('"', '&quot;');
+  return `${html.slice(0, at)}<meta http-equiv="content-security-policy" content="${content}">${html.slice(at)}`;
+}
+
+/** `pages` are the paths of those that have no policy yet. */
+export async function writeContentPolicy(site: string, pages: readonly string[]): Promise<void> {
+  for (const path of pages)
+    await writeFile(join(site, path), addPolicy(await readFile(join(site, path), 'utf8'), path));
   const headers = {
     // Only a header can say who may show the page in a frame.
     'Content-Security-Policy': "frame-ancestors 'none'",

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { splitLocale } from '../../runner/index.ts';
 import type { Options } from '../options.ts';
 import type { Project } from '../project.ts';
-import { writeContentPolicy } from './content-policy.ts';
-import { writeOneFile } from './one-file.ts';
+import { formatWithPolicy, writeContentPolicy } from './content-policy.ts';
+import { oneFileName, writeOneFile } from './one-file.ts';
 import { writeSearch } from './search.ts';
 import { writeServiceWorker } from './service-worker.ts';
 import { shareStyles } from './shared-styles.ts';
@@ -23,11 +23,15 @@ export async function finishSite(
   const pages = found.filter(
     ({ url }) => splitLocale(layout.locales, url)[0] === layout.locales[0],
   );
-  if (contentPolicy) await shareStyles(site, base);
+  if (contentPolicy) await shareStyles(site, base, formatWithPolicy);
   if (oneFile && search)
     await writeOneFile(site, pages, { ...oneFile, search, base, wording: locales[0] });
   for (const [path, render] of Object.entries(options.standalonePages))
     await writeFile(join(site, path), await render(site));
-  if (contentPolicy) await writeContentPolicy(site);
+  const added = [
+    ...(oneFile && search ? [oneFileName] : []),
+    ...Object.keys(options.standalonePages).filter((path) => path.endsWith('.html')),
+  ];
+  if (contentPolicy) await writeContentPolicy(site, added);
   if (offline) await writeServiceWorker(site, base, offline);
 }

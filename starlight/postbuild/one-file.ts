@@ -13,6 +13,8 @@ import { elementsOf, parseHtml, toHtml } from './html.ts';
 import { scriptText } from './script.ts';
 import { filesOf } from './site-files.ts';
 
+export const oneFileName = 'runbooks.html';
+
 /** What needs other files, and the lists of scenarios, which are long. */
 const leftOut = 'script, .offline, details.alert-pictures, .page-tests details';
 
@@ -55,7 +57,7 @@ export async function writeOneFile(
   const index = buildIndex(runbooks.map((page) => ({ ...page, text: '' })));
   const t = useHtmlLabels(siteLabels, wording);
   await writeFile(
-    join(site, 'runbooks.html'),
+    join(site, oneFileName),
     `<!doctype html>
 <html lang="${wording.lang}" data-theme="light">
 <head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><meta name="robots" content="noindex">

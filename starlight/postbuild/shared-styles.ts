@@ -3,7 +3,8 @@
 import { createHash } from 'node:crypto';
 import { glob, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { elementsOf, parseHtml, toHtml } from './html.ts';
+import type { Root } from 'hast';
+import { elementsOf, parseHtml } from './html.ts';
 import { changePages } from './site-files.ts';
 
 const marks = /data-astro-cid-(\w+)/g;
@@ -11,7 +12,12 @@ const marks = /data-astro-cid-(\w+)/g;
 /** What only sets variables; anything else may be changed by scripts, and stays. */
 const variables = /^(?:\s*--[\w-]+:[^;]*(?:;|$))+$/;
 
-export async function shareStyles(site: string, base: string): Promise<void> {
+/** `format` turns a page back into text. */
+export async function shareStyles(
+  site: string,
+  base: string,
+  format: (page: Root, path: string) => string,
+): Promise<void> {
   const numbers = new Map<string, number>();
   const names = new Map<string, string>();
   const shorten = (text: string): string =>
@@ -20,7 +26,7 @@ export async function shareStyles(site: string, base: string): Promise<void> {
       names.set(id, name);
       return name;
     });
-  await changePages(site, (html) => {
+  await changePages(site, (html, path) => {
     const page = parseHtml(shorten(html));
     for (const { properties } of elementsOf(page)) {
       const style = properties['style'];
@@ -30,7 +36,7 @@ export async function shareStyles(site: string, base: string): Promise<void> {
       properties['style'] = undefined;
       properties['dataS'] = number;
     }
-    return toHtml(page.children);
+    return format(page, path);
   });
   const css = [...numbers].map(([style, number]) => `[data-s="${number}"]{${style}}`).join('\n');
   const hash = createHash('sha256').update(css).digest('hex').slice(0, 8);

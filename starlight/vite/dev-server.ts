@@ -20,7 +20,7 @@ import { behindEvent } from '../data/loaded-text.ts';
 import type { Project } from '../project.ts';
 import { escapeHtml } from '../text/html.ts';
 import { type CollectionSchema, checkFrontMatter } from './front-matter.ts';
-import type { LiveResults } from './live-results.ts';
+import type { ResultsReader } from './results-reader.ts';
 import { recordModule, settingsModule } from './virtual-modules.ts';
 
 type Server = HookParameters<'astro:server:setup'>['server'];
@@ -103,7 +103,7 @@ const settleMs = 200;
 export function reloadOnChanges(
   server: Server,
   { root, folder, alerts, configFolder }: Project,
-  results: LiveResults,
+  results: ResultsReader,
 ): void {
   const localRecord = resolve(configFolder, localRecordFolder);
   const drills = resolve(root, drillsPath);

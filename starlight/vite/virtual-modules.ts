@@ -5,6 +5,7 @@ import { removeBase } from '../../runner/index.ts';
 import type { Options } from '../options.ts';
 import { ownFile } from '../own-file.ts';
 import type { Project } from '../project.ts';
+import type { ResultsReader } from './results-reader.ts';
 
 export interface Site extends Project {
   readonly title: string;
@@ -21,8 +22,8 @@ export type Settings = Site &
 export const settingsModule = '\0virtual:runbooks/settings';
 export const recordModule = '\0virtual:runbooks/record';
 
-/** A plugin for Vite. `readResults` resolves to JSON. */
-export function virtualModules(options: Options, site: Site, readResults: () => Promise<string>) {
+/** A plugin for Vite. */
+export function virtualModules(options: Options, site: Site, results: ResultsReader) {
   const { shippedDrills, llms, alertDetails, statusDetails, escalation, groups, offline } = options;
   const locate = (link: string | undefined) =>
     link && site.layout.linksHaveBase ? (removeBase(site.base, link) ?? link) : link;
@@ -74,7 +75,7 @@ export function virtualModules(options: Options, site: Site, readResults: () => 
     async load(id: string) {
       if (id !== recordModule) return modules.get(id);
       // Judging happens here, because code that Vite has bundled cannot find the worker that runs jq.
-      const json = await readResults();
+      const json = await results.show();
       return `export const results = JSON.parse(${JSON.stringify(json)});`;
     },
   };

@@ -131,7 +131,7 @@ test('the row, the page and the site count each test once, and on each kind of h
   expect(describeSiteTests([summary, summarizePage([result([pass])], page)], setting)).toBe(
     'Of 2 runbooks, 2 passed their last tests, which ran against a test system. ' +
       'For 1 of them, programs or other inputs have changed since. ' +
-      'So far, 3 scenarios have run: 3 fixed. One has run on Debian machines: 1 fixed.',
+      'So far, 3 scenarios have run: 3 fixed. Also, one has run on Debian machines: 1 fixed.',
   );
 });
 

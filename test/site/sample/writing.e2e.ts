@@ -67,3 +67,63 @@ test('a mistake appears at its line, and a new verdict on its page', { tag: '@fu
     await server;
   }
 });
+
+test('an open tab has the answer of `judge` after each kind of edit', { tag: '@full' }, async ({
+  page,
+  request,
+}) => {
+  test.setTimeout(900_000);
+  const soon = expect.configure({ timeout: 180_000 });
+  const file = 'content/operations/node-care/greet.md';
+  const fixture = 'content/_fixtures/greeting.md';
+  const step = (code: string) =>
+    `\`\`\`bash risk=read-only\n${code}\n\`\`\`\n\n\`\`\`text expect\nhello\n\`\`\`\n`;
+  const shared = step('sh .tools/greet.sh');
+  const root = layOutSite('site-dev-edits', {
+    [file]: `---\ntitle: Greet\nrunbook: { fixture: greeting }\n---\n\n## Steps\n\n<!-- shared: ../../_shared/greet.md -->\n\n${shared}\n<!-- /shared -->\n`,
+    [fixture]: `---\ntitle: Greeting\nfixture: {}\n---\n\n## Setup\n\n${step('echo hello')}`,
+    'content/_shared/greet.md': shared,
+    '.tools/greet.sh': 'echo hello\n',
+    'settings.mjs': "export const env = { MODE: 'quick' };\n",
+  });
+  const edit = (name: string, from: string, to: string) =>
+    writeFileSync(join(root, name), readFileSync(join(root, name), 'utf8').replace(from, to));
+  const config = 'runbook.config.mjs';
+  edit(
+    config,
+    'export const config = {',
+    "import { env } from './settings.mjs';\nexport const config = { env, inputs: { files: ['.tools'] },",
+  );
+  const ran = await runPage(root, file);
+  expect(ran.exitCode, ran.all).toBe(0);
+  const port = await freePort();
+  const server = astro(root, ['dev', '--host', '127.0.0.1', '--port', `${port}`]);
+  try {
+    const url = `http://127.0.0.1:${port}/operations/node-care/greet/`;
+    await soon
+      .poll(() => request.get(url, { timeout: 0 }).then((answer) => answer.status(), String))
+      .toBe(200);
+    const isListening = page.waitForEvent('console', {
+      predicate: (message) => message.text() === '[vite] connected.',
+      timeout: 180_000,
+    });
+    await Promise.all([isListening, page.goto(url, { timeout: 180_000 })]);
+    const verdict = page.locator('.verdict');
+    const edits = [
+      ['.tools/greet.sh', 'echo', 'echo -n', /passed its tests.*Programs have changed since/],
+      [fixture, 'echo', 'echo -n', /last tested.*changes to the setup/],
+      ['content/_shared/greet.md', 'sh .', 'bash .', /last tested.*changes to its steps/],
+      ['settings.mjs', 'quick', 'slow', /passed its tests.*changes to the settings/],
+      [config, '{ env,', "{ env, passEnv: ['X'],", /passed its tests.*changes to the settings/],
+    ] as const;
+    for (const [name, from, to, words] of edits) {
+      edit(name, from, to);
+      await soon(verdict, name).toContainText(words);
+      edit(name, to, from);
+      await soon(verdict, name).toContainText(/passed its tests.*of the runner\. In the last runs/);
+    }
+  } finally {
+    server.kill();
+    await server;
+  }
+});

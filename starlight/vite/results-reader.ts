@@ -1,10 +1,10 @@
-// The results of the tests in the dev server, which are judged again after a change of any file.
+// The results of the tests for a site. The dev server has them judged again after a change of any file.
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
-import type { ResultsSource } from '../data/site-results.ts';
 import { ownFile } from '../own-file.ts';
+import type { ResultsSource } from './results-worker.ts';
 
-export class LiveResults {
+export class ResultsReader {
   readonly #source: ResultsSource;
   #current: Promise<string> | undefined;
   #shown: string | undefined;
@@ -17,6 +17,11 @@ export class LiveResults {
   async show(): Promise<string> {
     this.#shown = await this.#read();
     return this.#shown;
+  }
+
+  /** Begins to judge, so that Astro can render the pages meanwhile. `show` reports a failure. */
+  prepare(): void {
+    this.#read().catch(() => undefined);
   }
 
   forget(): void {
