@@ -26,6 +26,8 @@ const scenarios = 'test/scenarios/*.process.test.ts';
 const ofProcesses = {
   globalSetup: ['test/support/bundle-runner.ts'],
   setupFiles: ['test/support/own-temporary-folder.ts'],
+  // As for the unit tests, Node reads the sources itself.
+  experimental: { viteModuleRunner: false, nodeLoader: false },
   testTimeout: 120_000,
   hookTimeout: 120_000,
   expect: { poll: { timeout: 30_000 } },

@@ -4,7 +4,8 @@ import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { execa } from 'execa';
 import pc from 'picocolors';
-import { docsPath } from '../ops/cli/docs.ts';
+import { docsPath, docsUrl } from '../ops/cli/docs.ts';
+import { buildPublishedSite } from './build-site.ts';
 import { firstScenarios } from './first-scenarios.ts';
 import { runPages } from './run-pages.ts';
 import { formatResult, showSeconds } from './start/progress.ts';
@@ -67,14 +68,8 @@ async function runFirstScenarios(hosts: string, isFresh: boolean): Promise<numbe
 
 /** Says nothing unless it fails. */
 async function buildSite(): Promise<boolean> {
-  const { failed, all } = await showSeconds(() =>
-    execa('astro', ['build', '--force'], {
-      env: { ASTRO_TELEMETRY_DISABLED: '1' },
-      stdin: 'ignore',
-      all: true,
-      reject: false,
-    }),
-  );
+  const address = process.env['SITE_URL'] ?? docsUrl;
+  const { failed, all } = await showSeconds(() => buildPublishedSite(address));
   if (failed) console.error(`${all}\n\nThe site could not be built.`);
   return !failed;
 }

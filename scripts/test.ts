@@ -5,7 +5,7 @@ import { readOptions } from './test/options.ts';
 import { isQuick } from './test/quick.ts';
 import { logFolder, runPart } from './test/run-part.ts';
 import { buildSite } from './test/site-build.ts';
-import { needsSiteBuild, prepareHosts } from './test/suites.ts';
+import { needsSiteBuild, prepareHosts, preparePackage } from './test/suites.ts';
 
 const options = readOptions(process.argv.slice(2));
 const isFull = options.size === 'full';
@@ -16,10 +16,13 @@ console.log(`Testing with seed ${options.seed}; the whole output is in ${logFold
 const needsHosts = choices.some(
   ({ part, ids }) => part.usesHosts && (isFull || !ids.every((id) => isQuick(part.name, id))),
 );
-if (needsHosts) await prepareHosts();
+if (needsHosts) await preparePackage();
+// The image is built on one core, so the checks run beside it.
+const hosts = needsHosts ? prepareHosts() : undefined;
 
 const counts: Count[] = [];
 for (const choice of choices) {
+  if (choice.part.usesHosts) await hosts;
   // The build uses the core that other parts leave idle. Astro's check cannot run beside it, and the site shows the
   // record that runbooks write. For that reason, the full run builds last.
   const isInTheWay = choice.ids.includes('types of the site') || choice.part.name === 'runbooks';

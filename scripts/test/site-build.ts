@@ -1,8 +1,8 @@
-// Builds the published site for the browser tests.
+// Builds the published site for the browser tests, unless `npm start` or an earlier test command has built the same one.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { execa } from 'execa';
 import { docsUrl } from '../../ops/cli/docs.ts';
+import { buildPublishedSite, isSiteBuilt } from '../build-site.ts';
 import { type Count, countFailure } from './count.ts';
 
 const log = '.cache/test/site.log';
@@ -19,12 +19,8 @@ export function buildSite(): Promise<Count | undefined> {
 }
 
 async function build(): Promise<Count | undefined> {
-  const { failed, all } = await execa('astro', ['build', '--force'], {
-    stdin: 'ignore',
-    all: true,
-    reject: false,
-    env: { SITE_URL: siteUrl, ASTRO_TELEMETRY_DISABLED: '1', NO_COLOR: '1' },
-  });
+  if (isSiteBuilt(siteUrl)) return undefined;
+  const { failed, all } = await buildPublishedSite(siteUrl);
   mkdirSync(dirname(log), { recursive: true });
   writeFileSync(log, all);
   return failed ? countFailure('astro build failed', all) : undefined;

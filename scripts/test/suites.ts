@@ -36,11 +36,13 @@ function createStarter({ isFull, seed, log, env }: SuiteRun) {
   });
 }
 
-/** Builds what takes longer than a test may. */
-export async function prepareHosts(): Promise<void> {
-  // Otherwise a test that packs the project would replace `build/` while others run its programs.
+/** Otherwise a test that packs the project would replace `build/` while others run its programs. */
+export async function preparePackage(): Promise<void> {
   await execa('sh', ['scripts/setup/prepare.sh'], { stdio: 'inherit' });
-  // A system that cannot have machines says why.
+}
+
+/** Builds the machines' image, which takes longer than a test may. A system that cannot have machines says why. */
+export async function prepareHosts(): Promise<void> {
   const run = execa({ stdio: 'inherit', reject: false });
   await run`ops/bin/engram-ops cluster prepare`;
 }
