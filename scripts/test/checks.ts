@@ -1,14 +1,18 @@
 // The checks that `npm run check` begins with: format, types, boundaries, dead code, shell scripts and pages.
-import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { execa } from 'execa';
+import { isSiteBuilt } from '../build-site.ts';
 import { findProgram } from '../processes/find-program.ts';
 import { addCounts, type Count, countFailure, summary } from './count.ts';
+import { siteUrl } from './site-build.ts';
 import type { SuiteRun } from './suite-run.ts';
 
 interface Check {
   readonly name: string;
   readonly command: readonly [string, ...string[]];
+  /** Returns further arguments, which depend on what has run before. */
+  readonly listMore?: () => readonly string[];
   /** Suggested action after a failure. */
   readonly fix: string;
   /** Needs nothing from the checks before it, so it runs beside them. */
@@ -37,6 +41,8 @@ export const checks: readonly Check[] = [
       '--minimumFailingSeverity',
       'warning',
     ],
+    // To get the types of the content, Astro renders every page, which a build of today's files has done already.
+    listMore: () => (isSiteBuilt(siteUrl) && existsSync('.astro/types.d.ts') ? ['--noSync'] : []),
     fix: 'fix the types above',
   },
   // After the site's check, which generates the types of its content. They are not in git.
@@ -128,11 +134,11 @@ export async function runChecks(
 }
 
 async function runCheck(check: Check, log: string): Promise<Count> {
-  const { name, command, needs, fix, undecidedCode } = check;
+  const { name, command, listMore, needs, fix, undecidedCode } = check;
   const none = { passed: 0, failed: 0, failures: [] };
   if (needs !== undefined && findProgram(needs) === undefined)
     return { ...none, leftOut: [{ file: 'checks', test: name, lacks: needs }] };
-  const [file, ...args] = command;
+  const [file, ...args] = [...command, ...(listMore?.() ?? [])];
   // Tools that prompt for input must not wait for an answer.
   const { failed, exitCode, all, durationMs } = await execa(file, args, {
     reject: false,

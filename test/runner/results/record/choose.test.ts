@@ -12,9 +12,9 @@ test('the test with the most new places for its time comes first', () => {
   expect(order('abc').slice(0, 2)).toEqual(['de', 'abcdef']);
 });
 
-test('every test comes once, and none without a new place while one is untaken', () => {
+test('every test comes once, and none without a new place while one is untaken', async () => {
   const anyTest = fc.tuple(fc.stringMatching(/^[a-h]{0,4}$/), fc.integer({ min: 1, max: 100 }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(anyTest), (drawn) => {
       const tests = drawn.map(([places, cost]) => sketch(places, cost));
       const order = orderByCoverage(tests, []);
