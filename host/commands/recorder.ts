@@ -65,10 +65,15 @@ async function callAll(
   };
 }
 
+/**
+ * `mayReload` says that the caller has made the hosts itself, so that nobody's edit of a unit waits for a reload. To find
+ * that out, systemd must describe every unit, which takes most of an installation's CPU time.
+ */
 export function installRecorder(
-  fleet: Fleet & { readonly profile: Profile },
+  fleet: Fleet & { readonly profile: Profile; readonly mayReload?: true },
 ): Promise<RecorderReport> {
-  const call = writeInstallCall(fleet, fleet.profile);
+  const install = writeInstallCall(fleet, fleet.profile);
+  const call = fleet.mayReload ? `may_reload() { true; }\n${install}` : install;
   return callAll(fleet, call, ({ reached }) => `installed on ${reached}`);
 }
 

@@ -24,6 +24,7 @@ export async function makeFirstRecord(machine: Machine): Promise<void> {
         ...recordedService,
         hosts: [machine.name],
         run,
+        mayReload: true,
       });
       details = lines;
       return recorded === 1;
