@@ -59,6 +59,13 @@ if [ "$1" != start ] && [ "$1" != run ] && [ "$(id -u)" = 0 ] && command -v apt-
     want 'the runbook for the monitoring is left out' prometheus prometheus-alertmanager prometheus-blackbox-exporter
   fi
 fi
+# Installs another release of a program for the tests: `from_conda PROGRAM/RELEASE PACKAGE`.
+from_conda() {
+  [ ! -x ".cache/$1/bin/${1%/*}" ] && command -v micromamba >/dev/null 2>&1 || return 0
+  echo "setup: installing $2 from conda-forge into .cache/$1" >&2
+  micromamba create --yes --quiet --prefix "$PWD/.cache/$1" --override-channels --channel conda-forge "$2" >&2 ||
+    echo "setup: without it, its tests are left out" >&2
+}
 if [ "$1" = test ]; then
   need promtool prometheus
   need amtool prometheus-alertmanager
@@ -73,14 +80,10 @@ if [ "$1" = test ]; then
   ls /usr/lib/postgresql/*/bin/initdb >/dev/null 2>&1 || need initdb postgresql
   [ -x /usr/sbin/pgbouncer ] || need pgbouncer pgbouncer
   # They also run through the oldest supported psql and the current one, which Debian does not have.
-  for release in 14.23 18.6; do
-    folder=$PWD/.cache/psql/${release%.*}
-    if [ ! -x "$folder/bin/psql" ] && command -v micromamba >/dev/null 2>&1; then
-      echo "setup: installing psql $release from conda-forge into .cache/psql/" >&2
-      micromamba create --yes --quiet --prefix "$folder" --override-channels --channel conda-forge "postgresql=$release" >&2 ||
-        echo "setup: without it, its tests are left out" >&2
-    fi
-  done
+  from_conda psql/14 postgresql=14.23
+  from_conda psql/18 postgresql=18.6
+  # Shell steps also run in the bash of RHEL 8.
+  from_conda bash/4.4 bash=4.4.18
   need tmux tmux
   need shellcheck shellcheck
   need git git

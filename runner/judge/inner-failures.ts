@@ -8,10 +8,10 @@ const warningsMax = 5;
 const shellMessage =
   /^(?:\S*\/)?(?:(?:ba|da)?sh|main|environment): (?:eval: |-c: )?(?:\S+ )?(\d+): (?!\s*\d+ [A-Z]|warning: )/gm;
 
-/** Whether a failure has ended the step before its last command. Only a step that may fail is asked for that. */
+/** Whether a failure has ended the step before its last command. */
 export function hasEndedEarly({ ending, failed = [] }: Observation): boolean {
   const hasFailed = 'exitCode' in ending && ending.exitCode !== 0;
-  return hasFailed && failed.some(({ kind }) => kind === 'early');
+  return hasFailed && failed.some(({ kind }) => kind === 'early' || kind === 'job');
 }
 
 /** Returns the place of the command that has ended the step, as in " in line 11, `cp a b`". Empty for a single line. */
@@ -20,22 +20,12 @@ export function describeFailedLine(step: Step, observation: Observation): string
   return failed === undefined || !step.code.trim().includes('\n') ? '' : placeIn(step, failed.line);
 }
 
-/**
- * Describes a failure that has not reached the step's exit code: one in a job, or a missing program before `&` or after
- * `!`, as in `! pgrep nginx`.
- */
-export function describeHiddenFailure(step: Step, observation: Observation): string | undefined {
+/** Describes the failure of a job that was started with `&`. */
+export function describeJobFailure(observation: Observation): string | undefined {
   const { missing, lineShift = 0 } = observation;
-  const failed = listFailed(observation);
-  // With `||` or `&&`, the page itself decides what the answer means.
-  const negated = failed.find(
-    ({ kind, line }) =>
-      kind === 'not-found' && /(?:^|;)\s*! (?!.*(?:\|\||&&))/.test(lineOf(step, line) ?? ''),
-  );
-  const line = missing === undefined ? negated?.line : missing.line - lineShift;
-  if (line !== undefined)
-    return `Unexpected exit code \`127\` (command not found) in line ${line}, expected every command to run`;
-  const job = failed.find(({ kind }) => kind === 'job');
+  if (missing !== undefined)
+    return `Unexpected exit code \`127\` (command not found) in line ${missing.line - lineShift}, expected every command to run`;
+  const job = listFailed(observation).find(({ kind }) => kind === 'job');
   if (job === undefined) return undefined;
   return `Unexpected exit code \`${job.exitCode}\` in line ${job.line}, expected no failure in a job that was started with \`&\``;
 }

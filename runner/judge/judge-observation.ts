@@ -14,7 +14,7 @@ import { chooseRow } from './choose-row.ts';
 import { findNoAnswer, findPastedComplaint, findPastedSqlError } from './command-failure.ts';
 import {
   describeFailedLine,
-  describeHiddenFailure,
+  describeJobFailure,
   hasEndedEarly,
   listWarnings,
 } from './inner-failures.ts';
@@ -163,8 +163,8 @@ function match(
   if (expectation.kind === 'exit-code') {
     const mismatch = matchExitCode(expectation, ending, {
       place: describeFailedLine(step, observation),
-      isEarly: hasEndedEarly(observation),
-      hidden: describeHiddenFailure(step, observation),
+      isEarly: expectation.code !== 0 && hasEndedEarly(observation),
+      job: describeJobFailure(observation),
     });
     return mismatch ? { mismatches: [mismatch] } : matches;
   }

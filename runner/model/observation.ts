@@ -49,9 +49,9 @@ export interface Observation {
   readonly ending: Ending;
   /** The first one that the step has started with `&`, if any. */
   readonly missing?: MissingProgram | undefined;
-  /** From the inside out: a failure in a function or a subshell is also one of its caller. Absent: none. */
+  /** In the order in which they were seen. Absent: none. */
   readonly failed?: readonly FailedCommand[];
-  /** Exit codes that a later command has hidden with its own: those in a pipeline, and answers above the last command. Absent: none. */
+  /** Exit codes that a later command has hidden with its own: those of failed commands in a pipeline. Absent: none. */
   readonly pipeCodes?: readonly number[];
   /** By how much the shell's line numbers are too high: it cannot count back, as after a remedy at the end of the page. */
   readonly lineShift?: number;

@@ -158,6 +158,6 @@ function chooseShell(plan: Plan, phase: PlannedPhase, step: Step): Step {
   if (!isZsh) return chooseClient(step, plan.target?.clients);
   // This option would also end a step that deals with a failure through `$?` or through its table.
   const isStrict = step.decision === undefined && !step.code.includes('$?');
-  const options = `-f -o pipefail${isStrict ? ' -o errexit' : ''}`;
+  const options = `-f${isStrict ? ' -o errexit' : ''}`;
   return { ...step, code: `zsh ${options} -c ${quoteForBash(step.code)}` };
 }

@@ -12,6 +12,7 @@ import { findSyntaxProblem } from './shell-syntax.ts';
 import { withMissingStarts } from './started-programs.ts';
 import { shellTextOf } from './step-code.ts';
 import type { StepContext, StepExecution } from './step-execution.ts';
+import { withoutChecks } from './watch/clean-output.ts';
 
 /** Never rejects because of what the step does. */
 export async function executeStep(step: Step, context: StepContext): Promise<StepExecution> {
@@ -35,7 +36,7 @@ export async function executeStep(step: Step, context: StepContext): Promise<Ste
     const attemptAt = performance.now();
     const mode = isRepeated ? (attempts.length === 0 ? 'repeatable' : 'again') : 'once';
     const beginBy = repetition.beginBy;
-    const ran = await context.session.run(attemptOf(step, mode, beginBy, context));
+    const ran = withoutChecks(await context.session.run(attemptOf(step, mode, beginBy, context)));
     const observation = isRepeated ? ran : await withMissingStarts(step, ran, context);
     const tried = { observation, verdict: await context.judge(step, observation) };
     attempts.push(report(tried, startedAt, attemptAt));

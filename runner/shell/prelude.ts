@@ -2,8 +2,10 @@
 //
 // File descriptors of the shell, above those that pages use and below a low `ulimit -n`:
 //   20 gate (one byte lets the next line run), 21 and 22 the steps' standard output and error.
-import { countStep, failureTraps } from './failed-commands.ts';
+
 import { quoteForBash } from './quote.ts';
+import { defineChecks } from './watch/checks.ts';
+import { countStep } from './watch/failure-log.ts';
 
 // bash sizes its read buffer by the initial size of the file, up to 8 KiB, so the first line is padded to that size.
 const padding = '#'.repeat(8192);
@@ -55,15 +57,14 @@ export function preludeLine(names: PreludeNames): string {
     'exec 26<&-',
     `builtin export RB_SESSION=${quoteForBash(names.runId)}`,
     provideUser,
-    // A pipeline fails if any part of it fails, so that `curl … | jq` with a dead server is not a success.
-    'shopt -s expand_aliases; set -o pipefail',
+    'shopt -s expand_aliases',
     `__rb_r=0 __rb_d=${quoteForBash(names.folder)}`,
     // Passes the `$?` of the last step to the next one. With `set -e` that would end the shell.
     '__rb_p() { [[ $- == *e* ]] || return $__rb_r; }',
     // The marker contains whether there is output on standard error: cheaper than reading an empty pipe.
     `__rb_m() { __rb_r=$1; ${countStep(mark)}; __rb_e=0; builtin read -t 0 -u 25 && __rb_e=1; builtin printf '${mark} %s %s\\n' "$1" $__rb_e >&21; }`,
     '__rb_g() { builtin read -r -n1 -u20 __rb_x || builtin exit; }',
-    failureTraps(mark),
+    defineChecks(mark),
     '__rb_g',
     `exec 24>&- 27>&- ${padding}\n`,
   ].join('; ');

@@ -1,12 +1,12 @@
 // The child process started by a target's prefix: writes requests to it, and reads the two streams of the page's shell.
 import type { ChildProcess } from 'node:child_process';
 import { Capture, type Captured } from './capture.ts';
-import { FailureLog, type Failures } from './failed-commands.ts';
 import { MarkerScanner } from './marker-scanner.ts';
 import { endProcessGroup } from './process-group.ts';
 import { agentScript, type RemoteNames, remoteMark } from './remote-prelude.ts';
 import { type ShellOptions, shellEnvironment } from './shell-process.ts';
 import { startBash } from './start-bash.ts';
+import { FailureLog, type Failures } from './watch/failure-log.ts';
 
 /** Without `folder`, because the runner cannot access a folder on the target. */
 export type RemoteOptions = Omit<ShellOptions, 'folder'> & {

@@ -9,11 +9,12 @@
 // Descriptors of the page's shell, as locally: 20 gate, 21 and 22 the steps' output and error, 26 lifeline.
 // Descriptors of the agent: 24 and 25 those two pipes, 23 and 27 the script, 28 the gate, 29 the lifeline.
 
-import { countStep, failureTraps } from './failed-commands.ts';
 import { duringGrace, endWithoutAgent, lastingRequests, sortMembers } from './lasting-processes.ts';
 import { markByte, provideUser, refuseOldBash } from './prelude.ts';
 import { quoteForBash } from './quote.ts';
 import { agentFolder } from './run-folder.ts';
+import { defineChecks } from './watch/checks.ts';
+import { countStep } from './watch/failure-log.ts';
 
 export interface RemoteNames {
   /** Random, so that no output can be mistaken for a marker. */
@@ -108,12 +109,12 @@ function pageShellPrelude(mark: string, runId: string, isLive: boolean): string 
     'exec 26<&-',
     `builtin export -n __rb_d; builtin export RB_SESSION=${quoteForBash(runId)}`,
     provideUser,
-    'shopt -s expand_aliases; set -o pipefail',
+    'shopt -s expand_aliases',
     '__rb_r=0',
     '__rb_p() { [[ $- == *e* ]] || return $__rb_r; }',
     `__rb_m() { __rb_r=$1; ${countStep(mark)}; builtin printf '${mark} D\\n' >&22; builtin printf '${mark} D %s\\n' "$1" >&21; }`,
     '__rb_g() { builtin read -r -n1 -u20 __rb_x || builtin exit; }',
-    failureTraps(mark),
+    defineChecks(mark),
     `builtin printf '${mark} R\\n' >&22; builtin printf '${mark} R %s\\n' "$BASH_VERSION" >&21`,
     // bash sizes its read buffer by the initial size of the file.
     `__rb_g ${'#'.repeat(8192)}\n`,

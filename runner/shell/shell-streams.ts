@@ -2,9 +2,9 @@
 import { closeSync, constants, openSync, readSync, unlinkSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { Capture, type Captured } from './capture.ts';
-import { FailureLog, type Failures } from './failed-commands.ts';
 import { MarkerScanner } from './marker-scanner.ts';
 import { markByte } from './prelude.ts';
+import { FailureLog, type Failures } from './watch/failure-log.ts';
 
 // A background process may print forever, so after the shell's exit only the current content of the pipes is read.
 const drainLimitMs = 250;

@@ -2,15 +2,15 @@
 import { findCommand, nameClient } from '../model/clients.ts';
 import { expectedExitOf } from '../model/exit-code.ts';
 import type { Step } from '../model/runbook.ts';
-import { untilFailure } from './failed-commands.ts';
 import { quoteForBash } from './quote.ts';
 import { feedSqlStep } from './sql-session.ts';
-import { makeStrict } from './strict-code.ts';
+import { runWatched } from './watch/checks.ts';
+import { insertChecks } from './watch/insert-checks.ts';
 
-/** Bash code that executes the step in a shell that has `failureTraps`. */
+/** Bash code that executes the step in a shell that has the functions of `defineChecks`. */
 export function shellTextOf(step: Step): string {
   if (step.language === 'text') throw new Error('Cannot execute a step by hand');
-  return step.language === 'shell' ? strictTextOf(step) : clientTextOf(step);
+  return step.language === 'shell' ? watchedTextOf(step) : clientTextOf(step);
 }
 
 /**
@@ -30,13 +30,20 @@ function clientTextOf(step: Step): string {
   return `(set -u; builtin printf '%s\\n' ${quoteForBash(atItsLine(step))} | ${start(command)})`;
 }
 
-function strictTextOf(step: Step): string {
+function watchedTextOf(step: Step): string {
   const expected = expectedExitOf(step);
-  const { code, beginsEarly } = makeStrict(withPlainLineEnds(step.code), {
-    acceptsFailure: expected !== 0,
-    acceptsAnswers: expected === 'any',
-  });
-  return untilFailure(code, { beginsEarly, mergesStderr: step.mergesStderr === true });
+  const mergesStderr = step.mergesStderr === true;
+  const watched = insertChecks(
+    withPlainLineEnds(step.code),
+    { line: step.codeLine, acceptsFailure: expected !== 0, hasTable: expected === 'any' },
+    {
+      tolerance: 'none',
+      onlyReads: step.risk === 'read-only',
+      isLast: true,
+      hidesMessages: mergesStderr,
+    },
+  );
+  return runWatched(watched, step.codeLine, mergesStderr);
 }
 
 /** Leading line breaks, so that the client's errors have the right line number. */

@@ -37,5 +37,6 @@ export const guides = [
   'reference/standard-pages',
   'reference/evidence',
   'reference/receiver',
+  'reference/shell-steps',
   'reference/starlight-plugin-options',
 ] as const;

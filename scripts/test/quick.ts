@@ -18,7 +18,7 @@ export const slowUnitTests = [
 
 export const quickTests = [
   'test/content/one-scenario.process.test.ts',
-  'test/promises/{failures,isolation,record,secrets,sql}.process.test.ts',
+  'test/promises/{failures,isolation,record,secrets,shell-steps,sql}.process.test.ts',
   'test/runner/cli/{decisions,false-green,live-policy,run-command}.process.test.ts',
   'test/runner/cli/commands/{guide/guide-transcript,mcp/decisions}.process.test.ts',
   'test/runner/run/secrets.process.test.ts',

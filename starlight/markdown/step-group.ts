@@ -45,7 +45,7 @@ export function toGroup(
   }));
   const html = (value: string): RootContent => ({ type: 'html', value });
   const ids = steps.map(({ id }) => id);
-  const { prelude, client, opening, closing } = describeDialect({ ...first, code });
+  const { client, opening, closing } = describeDialect({ ...first, code });
   const properties = {
     className: ['step'],
     id: `step-${stepId}`,
@@ -53,7 +53,6 @@ export function toGroup(
     'aria-label': t('step.name', { count: ids.length, ids: ids.join(', ') }),
     dataSteps: ids.join(' '),
     dataNeeds: JSON.stringify(listNeeds(steps, page)),
-    dataPrelude: prelude,
     dataClient: client,
     dataOpening: opening,
     dataClosing: closing,

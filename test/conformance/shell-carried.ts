@@ -89,7 +89,7 @@ const harmless: Readonly<Record<string, Steps>> = {
   ],
   'ignores signals': [
     ["trap '' PIPE INT TERM HUP", ''],
-    ['yes | head -n 1', '1: y\n'],
+    ['yes | head -n 1', 'y\n'],
   ],
   'uses the descriptors of a script': [
     ['exec 3>&1 4>&2 5</dev/null 9>/dev/null; echo a >&3', 'a\n'],

@@ -1,7 +1,7 @@
 // A shell session for one test, with a guard against hanging, and its observations in a form that reads well.
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { onTestFinished } from 'vitest';
 import type { Observation } from '../../runner/model/observation.ts';
 import { RemoteSession } from '../../runner/shell/remote-session.ts';
@@ -9,6 +9,7 @@ import type { Attempt, Session } from '../../runner/shell/session.ts';
 import type { ShellOptions } from '../../runner/shell/shell-process.ts';
 import { ShellSession } from '../../runner/shell/shell-session.ts';
 import { currentEnvironment } from './current-environment.ts';
+import { needs } from './needs.ts';
 
 /** Nothing in these tests takes a tenth of it; a hang becomes a `deadline` where `completed` was expected. */
 const guardMs = 60_000;
@@ -47,6 +48,14 @@ export function createBench(create: (options: ShellOptions) => Session): ShellBe
     },
   };
 }
+
+const oldBashFolder = resolve(import.meta.dirname, '../../.cache/bash/4.4/bin');
+
+/** The bash of RHEL 8, which `scripts/set-up.sh` installs from conda-forge. It comes first in this `PATH`. */
+export const oldBash = {
+  PATH: `${oldBashFolder}:${process.env['PATH']}`,
+  needsIt: needs('bash 4.4', existsSync(join(oldBashFolder, 'bash'))),
+};
 
 export const localShell = createBench((options) => new ShellSession(options));
 

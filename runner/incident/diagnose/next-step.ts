@@ -7,7 +7,7 @@ import { describeClass } from '../../model/step-class.ts';
 import { safeLines } from '../../results/report/safe-lines.ts';
 import { readArray } from '../../shell/bindings.ts';
 import { composeCommand } from '../log/command.ts';
-import { describeDialect, findPrelude } from '../log/needs.ts';
+import { describeDialect } from '../log/needs.ts';
 import { fillIn } from '../screens/briefing.ts';
 import { type Diagnosis, findStep, pageOf, type Values } from './diagnosis.ts';
 import { type Environment, findEnvironment } from './environment.ts';
@@ -94,8 +94,7 @@ function writeBlocks(
   const exported = isShell
     ? environment
     : { ...environment, names: [...environment.names, ...Object.keys(values)] };
-  const lines = [findPrelude(step) ?? [], enclose(assignments, exported, command)].flat();
-  return [{ language: 'bash', code: lines.join('\n') }];
+  return [{ language: 'bash', code: enclose(assignments, exported, command).join('\n') }];
 }
 
 function callClient(step: Step, values: Values, { plan }: Diagnosis): string {

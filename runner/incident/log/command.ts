@@ -17,7 +17,6 @@ type Values = Readonly<Record<string, string>>;
 
 /** This says what a shell needs in order to run a step's code as the test did. */
 export interface Dialect {
-  readonly prelude?: string | undefined;
   /** This command reads the code from standard input. Shell code has none. */
   readonly client?: string | undefined;
   /** The client reads these lines before the code. For SQL, they have `\getenv NAME NAME` for each variable. */
@@ -41,7 +40,7 @@ export function composeCommand(
   code: string,
   needs: readonly Need[],
   values: Values,
-  { prelude, client, opening, closing }: Dialect = {},
+  { client, opening, closing }: Dialect = {},
 ): Command {
   const used = needs.filter(({ isForCheck }) => !isForCheck);
   const lacking = used.filter(({ name, isOptional }) => values[name] === undefined && !isOptional);
@@ -62,7 +61,6 @@ export function composeCommand(
     below.unshift('END_OF_STEP');
     if (closing) below.unshift(closing);
   }
-  if (prelude) above.unshift(prelude);
   // Copying nothing would leave the previous command in the clipboard.
   const text =
     missing.length > 0

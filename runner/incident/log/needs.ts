@@ -138,7 +138,7 @@ function listUnusedNames(page: Runbook): readonly string[] {
 
 /** Returns what a reader's shell needs besides the values, so that the step does there what it has done in its test. */
 export function describeDialect(step: Step): Dialect {
-  const dialect = { prelude: findPrelude(step), client: findCommand(step) };
+  const dialect = { client: findCommand(step) };
   if (step.sql === undefined) return dialect;
   const { values, isOneTransaction, ends } = step.sql;
   const open = (first: string) =>
@@ -152,22 +152,6 @@ export function describeDialect(step: Step): Dialect {
   }
   const client = dialect.client && `${dialect.client} --single-transaction`;
   return { client, opening: open(isReadOnly ? 'SET TRANSACTION READ ONLY; ' : '') };
-}
-
-/** The runner's shell has `pipefail`. A reader needs it too where the status of a pipeline decides what runs next. */
-export function findPrelude({
-  code,
-  language,
-}: Pick<Step, 'code' | 'language'>): string | undefined {
-  // Comments and quoted text are blanked out, unless the quotes contain a command.
-  const bare = code.replaceAll(/("(?:[^"\\]|\\.)*")|'[^']*'|(?<!\S)#[^\n]*|\\\n/gs, (_, quoted) =>
-    quoted?.includes('$(') ? quoted : ' ',
-  );
-  // This matches `a | b && c`, and `if a | b; then`.
-  const decides = /(?<!\|)\|(?!\|)\s*(?:.*(?:&&|\|\|)|[^\n;]*[;\n]\s*then\b)/.test(bare);
-  return language === 'shell' && decides && !bare.includes('pipefail')
-    ? 'set -o pipefail'
-    : undefined;
 }
 
 /** Returns whether a command of the step assigns the variable. `env NAME=…` does not, nor does `NAME=$NAME` in a here-document. */

@@ -12,8 +12,8 @@ interface InnerFailure {
   readonly place: string;
   /** More commands were to follow it. */
   readonly isEarly: boolean;
-  /** The message about a failure that has not reached the exit code. */
-  readonly hidden: string | undefined;
+  /** The message about a job that has failed. */
+  readonly job: string | undefined;
 }
 
 /**
@@ -23,7 +23,7 @@ interface InnerFailure {
 export function matchExitCode(
   expectation: ExitCodeExpectation,
   ending: Ended,
-  { place, isEarly, hidden }: InnerFailure,
+  { place, isEarly, job }: InnerFailure,
 ): Mismatch | undefined {
   const signal = ending.kind === 'shell-exited' ? ending.signal : null;
   const code = signal === null ? ending.exitCode : codeOfSignal(signal);
@@ -34,6 +34,7 @@ export function matchExitCode(
     diff: [],
   });
   const isExpected = signal === null && accepts(expectation, code);
+  if (job !== undefined) return mismatch(job);
   if (isEarly)
     return mismatch(
       `Unexpected exit code \`${code}\`${meaning(code)}${place}, expected the step to reach its last command`,
@@ -45,7 +46,7 @@ export function matchExitCode(
         : `end of the shell by signal \`${signal}\` (exit code \`${code}\`)`;
     return mismatch(`Unexpected ${what}, expected ${wanted(expectation, code)}`);
   }
-  return hidden === undefined ? undefined : mismatch(hidden);
+  return undefined;
 }
 
 function accepts({ code: expected }: ExitCodeExpectation, code: number | null): boolean {

@@ -8,6 +8,7 @@ import { tracePage } from './changes/recognise.ts';
 import { checkCodes } from './codes.ts';
 import { type Rule, type Script, splitLines } from './rule.ts';
 import { allOfNothing } from './rules/all-of-nothing.ts';
+import { discardedFailure, unstoppableChange } from './rules/discarded-failure.ts';
 import { fenceInStep } from './rules/fence-in-step.ts';
 import { auditSteps, fixture } from './rules/fixture.ts';
 import { foreignPlaceholder } from './rules/foreign-placeholder.ts';
@@ -75,6 +76,8 @@ const rules: readonly Rule[] = [
   sql,
   unknownClient,
   unchainedChange,
+  unstoppableChange,
+  discardedFailure,
   unreachableCommand,
   allOfNothing,
   unsafeRemoval,

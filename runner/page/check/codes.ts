@@ -184,6 +184,18 @@ export const checkCodes = {
       'A change follows another command in its step without `&&`. The runner stops if that command fails, but the terminal of a reader goes on and makes the change.',
     fix: 'Join the commands with `&&`, or give each a step of its own.',
   },
+  'check/discarded-failure': {
+    severity: 'warning',
+    meaning:
+      'A change depends on a command in `$(…)` or before a pipe, whose exit code the shell discards. The runner stops if that command fails, but the terminal of a reader goes on and makes the change, perhaps with an empty value.',
+    fix: 'Assign the value first, as in `KEY=$(cat key) && install-key "$KEY"`. Do the same with a command before a pipe, or give the pipeline a step of its own.',
+  },
+  'check/unstoppable-change': {
+    severity: 'error',
+    meaning:
+      'A command with `$(…)` stands before a pipe that leads to a change. All commands of a pipeline start at once, so nothing can stop the change if the substitution fails.',
+    fix: 'Assign the value first, as in `KEY=$(cat key) && echo "$KEY" | sudo tee app.key`.',
+  },
   'check/unreachable-command': {
     severity: 'error',
     meaning: 'A command stands after `exit` or `exec`, so the step passes without running it.',

@@ -183,19 +183,6 @@ test('Teardown remains to do after the last step', () => {
 });
 
 test.each([
-  ['list | keep &&\n  delete', true],
-  ['test 1; if list | keep; then delete; fi', true],
-  ["jq '.a | .b' && delete", false],
-  ['list || delete && list | sort', false],
-])('%j needs the pipefail that the runner has: %s', (code, isNeeded) => {
-  expect(
-    createReader([change(code)])
-      .next()
-      .startsWith('set -o pipefail; '),
-  ).toBe(isNeeded);
-});
-
-test.each([
   ['', 'more'],
   ['reuse=doctor', 'free'],
 ])('with %j, the output of a similar command leads to %s', async (attribute, next) => {

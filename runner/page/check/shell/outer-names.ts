@@ -4,7 +4,7 @@ import { isReservedVariable } from '../../../model/reserved-variables.ts';
 import type { Runbook, Step } from '../../../model/runbook.ts';
 import { namesSetBy } from '../../../model/step-variables.ts';
 import { listUnguardedNames } from '../../../model/used-names.ts';
-import { readCommands } from './commands.ts';
+import { readCommands, type ShellCommand } from './commands.ts';
 import { readStateUse } from './state-use.ts';
 import type { Offsets } from './trace.ts';
 
@@ -33,9 +33,7 @@ export function findOuterNames(page: Runbook): OuterNames {
     ...steps.flatMap(namesSetBy),
     ...scripts.flatMap(({ use }) => [...use.defined].map((name) => name.slice(1))),
   ]);
-  const hasLoader = scripts.some(({ commands }) =>
-    commands.some(({ words }) => loaders.has(words[0]?.text ?? '')),
-  );
+  const hasLoader = scripts.some(({ commands }) => commands.some(isLoader));
   const byStep = new Map<Step, Map<string, Offsets>>();
   for (const { step, use } of scripts) {
     for (const name of listUnguardedNames(step)) {
@@ -47,6 +45,13 @@ export function findOuterNames(page: Runbook): OuterNames {
     }
   }
   return { byStep, hasLoader };
+}
+
+/** `export $(xargs < settings.env)` takes the names, too, from elsewhere. */
+function isLoader({ words: [program, ...args] }: ShellCommand): boolean {
+  if (loaders.has(program?.text ?? '')) return true;
+  const isDeclaration = /^(?:export|declare|typeset|readonly)$/.test(program?.text ?? '');
+  return isDeclaration && args.some(({ text }) => !/^(?:[-+]\w+$|\w+(?:$|\+?=|\[))/.test(text));
 }
 
 function isPlainName(name: string): boolean {

@@ -1,6 +1,6 @@
 // Finds the failures that a plain shell would pass over: those of a command that others follow, and those in a pipe.
 import { type CommandNode, type Pipeline, parse, type Statement } from 'unbash';
-import { listBodies, readsStatus } from '../../../model/shell-syntax.ts';
+import { beginsByReading } from '../../../model/shell-tree.ts';
 
 export interface Unguarded {
   /** `sequence`: `next` runs although the command has failed. `pipe`: `next` gives the pipeline its exit code. */
@@ -37,9 +37,10 @@ function inList(statements: readonly Statement[], code: string, given: ShellOpti
   let fallible: string | undefined;
   for (const { command, background, pos, end } of statements) {
     const text = code.slice(pos, end);
-    if (fallible !== undefined && !readsStatus.test(text))
+    if (beginsByReading('?', command) || beginsByReading('PIPESTATUS', command))
+      fallible = undefined;
+    if (fallible !== undefined)
       found.push({ kind: 'sequence', command: fallible, next: { start: pos, end } });
-    if (readsStatus.test(text)) fallible = undefined;
     if (/^set\s/.test(text)) options = addOptions(options, readShellOptions(text));
     if (background) continue;
     found.push(...inside(command, code, options));
@@ -70,7 +71,8 @@ function inside(node: Statement['command'], code: string, options: ShellOptions)
   }
 }
 
-function inPipeline({ commands, prefixes }: Pipeline, code: string): Unguarded[] {
+/** Returns the failure before a pipe that the pipeline's exit code would not show, if there can be one. */
+export function inPipeline({ commands, prefixes }: Pipeline, code: string): Unguarded[] {
   const last = commands.at(-1);
   const source = commands.slice(0, -1).find(mayFail);
   if (last === undefined || source === undefined) return [];
@@ -81,7 +83,7 @@ function inPipeline({ commands, prefixes }: Pipeline, code: string): Unguarded[]
   return [{ kind: 'pipe', command, next: { start: last.pos, end: last.end } }];
 }
 
-function mayFail(node: Statement['command'] | CommandNode): boolean {
+export function mayFail(node: Statement['command'] | CommandNode): boolean {
   switch (node.type) {
     case 'Function':
       return false;
@@ -109,4 +111,24 @@ function isTest(node: Statement['command']): boolean {
     node.type === 'TestCommand' ||
     (node.type === 'Command' && /^(?:test|\[)$/.test(node.name?.value ?? ''))
   );
+}
+
+/** Returns the lists of commands in a compound command, without its conditions. */
+function listBodies(node: CommandNode): readonly (readonly Statement[])[] {
+  switch (node.type) {
+    case 'If':
+      return [node.then, ...node.elif.map(({ then }) => then), node.else].flatMap((body) =>
+        body === undefined ? [] : [body.commands],
+      );
+    case 'Case':
+      return node.items.map(({ body }) => body.commands);
+    case 'BraceGroup':
+    case 'For':
+    case 'ArithmeticFor':
+    case 'Select':
+    case 'While':
+      return [node.body.commands];
+    default:
+      return [];
+  }
 }

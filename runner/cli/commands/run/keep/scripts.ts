@@ -2,9 +2,9 @@
 
 import { expectedExitOf, listExitCodes } from '../../../../model/exit-code.ts';
 import type { Step } from '../../../../model/runbook.ts';
-import { failureTraps } from '../../../../shell/failed-commands.ts';
 import { quoteForBash as quote } from '../../../../shell/quote.ts';
 import { shellTextOf } from '../../../../shell/step-code.ts';
+import { defineChecks } from '../../../../shell/watch/checks.ts';
 
 type Values = Readonly<Record<string, string>>;
 
@@ -85,18 +85,19 @@ function formatTeardown({ variables, steps }: KeptShell): string {
   const texts = steps.map((step) => quote(shellTextOf(step)));
   // A step that fails leaves every loop around it, so each step has a line of its own.
   const calls = steps.map((_, index) => `eval "\${__rb_steps[${index}]}" </dev/null; __rb_next $?`);
-  return `set -o pipefail; ${failureTraps('')}
+  return `__rb_d=$(mktemp -d) || exit; ${defineChecks('')}
 ${formatExports(variables)}
 __rb_steps=(${texts.join(' ')}) __rb_good=(${steps.map(formatGoodCodes).join(' ')}) __rb_at=0 __rb_bad=0
 __rb_next() { [[ $1 == \${__rb_good[__rb_at]} ]] || __rb_bad=1; ((++__rb_at)); }
 __rb_rest() {
   __rb_next $?; set +e
   while ((__rb_at < ${steps.length})); do (eval "\${__rb_steps[__rb_at]}") </dev/null; __rb_next $?; done
-  exit $__rb_bad
+  command rm -rf "$__rb_d"; exit $__rb_bad
 }
 trap __rb_rest EXIT
 ${calls.join('\n')}
 trap - EXIT
+command rm -rf "$__rb_d"
 exit $__rb_bad`;
 }
 

@@ -1,0 +1,105 @@
+// Answers questions about the tree that the shell parser makes of a step. Both `check` and the executor ask them.
+import type { CommandNode, PipelineNode, Redirection, Statement, SyntaxNode } from 'unbash';
+
+/** `$(…)`, a command in backticks, `<(…)` or `>(…)`. */
+export type Substitution = Extract<SyntaxNode, { readonly script: unknown }>;
+
+type Code = Statement | Statement['command'];
+
+/** Returns the nodes directly below this one. The parser makes some on demand, and `toJSON` has them all. */
+function listChildren(node: SyntaxNode): readonly SyntaxNode[] {
+  const fields = 'toJSON' in node && typeof node.toJSON === 'function' ? node.toJSON() : node;
+  return Object.values(fields)
+    .flat()
+    .filter((value): value is SyntaxNode => value instanceof Object && 'type' in value);
+}
+
+/** Returns the node and everything below it. */
+export function listNodes(node: SyntaxNode): readonly SyntaxNode[] {
+  return [node, ...listChildren(node).flatMap(listNodes)];
+}
+
+/** Returns the parts of a command's own words and redirections, without its bodies and the scripts of substitutions. */
+function listOwnNodes(node: SyntaxNode): readonly SyntaxNode[] {
+  return listChildren(node).flatMap((child) => {
+    if (child.type === 'CompoundList' || child.type === 'Script') return [];
+    return [child, ...listOwnNodes(child)];
+  });
+}
+
+/** Returns the substitutions that run when bash expands the command itself. */
+export function listSubstitutions(node: CommandNode): readonly Substitution[] {
+  if (node.type === 'Function') return [];
+  return listOwnNodes(node).filter((each): each is Substitution => 'script' in each);
+}
+
+/** Returns the substitution whose exit code a plain assignment takes, as in `NAME=$(…)`. */
+export function findAssignedValue(node: CommandNode): Substitution | undefined {
+  if (node.type !== 'Command' || node.name !== undefined) return undefined;
+  return listSubstitutions(node).findLast(({ type }) => type !== 'ProcessSubstitution');
+}
+
+/** Returns the command's text with a plain word for each substitution, whose programs are not the command's own. */
+export function hideSubstitutions(node: CommandNode, code: string): string {
+  return listSubstitutions(node).reduce(
+    (text, substitution) => text.replace(substitution.text, '_'),
+    code.slice(node.pos, node.end),
+  );
+}
+
+/** Returns the commands of a pipeline. A single command is a pipeline too. */
+export function listMembers(node: PipelineNode): readonly CommandNode[] {
+  return node.type === 'Pipeline' ? node.commands : [node];
+}
+
+export function isNegated(node: PipelineNode): boolean {
+  if (node.type !== 'Pipeline') return false;
+  return node.prefixes.filter(({ type }) => type === 'Negation').length % 2 === 1;
+}
+
+/** Returns the name of a simple command. It is empty for a compound command and for a plain assignment. */
+export function nameCommand(node: SyntaxNode | undefined): string {
+  return node?.type === 'Command' ? (node.name?.value ?? '') : '';
+}
+
+export function listRedirections(node: CommandNode): readonly Redirection[] {
+  return node.type === 'Command' || node.type === 'Redirected' ? node.redirects : [];
+}
+
+/** Returns the command without the redirections that follow a compound command. */
+export function withoutRedirections(
+  node: CommandNode,
+): Exclude<CommandNode, { type: 'Redirected' }> {
+  return node.type === 'Redirected' ? node.command : node;
+}
+
+/**
+ * Returns whether the first thing that this code does is to look at the result of the command before it. `?` stands for
+ * `$?`, as in `code=$?` or `if [ $? = 1 ]`.
+ */
+export function beginsByReading(variable: '?' | 'PIPESTATUS', node: Code | undefined): boolean {
+  if (node === undefined || node.type === 'Function') return false;
+  const begins = (first: Code | undefined) => beginsByReading(variable, first);
+  if (node.type === 'Statement') return begins(node.command);
+  if (node.type === 'AndOr') return begins(node.commands[0]);
+  if (node.type === 'Pipeline') return node.commands.some(begins);
+  return (
+    listOwnNodes(node).some((part) => expands(variable, part)) ||
+    listSubstitutions(node).some(({ script }) => begins(script?.commands[0])) ||
+    begins(findFirstStatement(node))
+  );
+}
+
+function findFirstStatement(node: CommandNode): Statement | undefined {
+  const inner = withoutRedirections(node);
+  if (inner.type === 'If' || inner.type === 'While') return inner.clause.commands[0];
+  return inner.type === 'BraceGroup' || inner.type === 'Subshell'
+    ? inner.body.commands[0]
+    : undefined;
+}
+
+function expands(variable: string, part: SyntaxNode): boolean {
+  if (part.type === 'SimpleExpansion') return part.text === `$${variable}`;
+  if (part.type === 'ParameterExpansion') return part.parameter === variable;
+  return part.type === 'ArithmeticWord' && part.value.split('[')[0] === variable;
+}

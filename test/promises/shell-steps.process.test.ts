@@ -1,0 +1,89 @@
+// A step runs the same commands as plain bash, until its first failure. `SEED=7` repeats one program.
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { expect, test } from 'vitest';
+import { judgeStep } from '../../runner/judge/judge-step.ts';
+import { shellTextOf } from '../../runner/shell/step-code.ts';
+import { currentEnvironment } from '../support/current-environment.ts';
+import { stepsOf } from '../support/judge-page.ts';
+import { scratchFolder } from '../support/scratch.ts';
+import { scheduleSeeds } from '../support/seeds.ts';
+import { localShell, oldBash, remoteShell } from '../support/shell.ts';
+import { commands, data, drawProgram } from './failures/shell-programs.ts';
+
+const seeds = scheduleSeeds(200, 5000);
+process.stdout.write(`The programs are drawn with SEED=${seeds[0]} to ${seeds.at(-1)}\n`);
+
+/** Returns the tries of a program: one without a failure, and one in which each command fails. */
+function listTries(seed, { stops }) {
+  const ways = ['no', '1', 'no', '2', '255'];
+  const failures = [...stops.keys()].map((failing) => {
+    const how = ways[(seed + failing) % ways.length];
+    return { failing, how, mustStop: stops.get(failing).includes(how === 'no' ? 'no' : 'error') };
+  });
+  return [{ failing: 'none', how: '', mustStop: false }, ...failures];
+}
+
+function readCalls(file) {
+  return existsSync(file) ? readFileSync(file, 'utf8').split('\n').slice(0, -1) : [];
+}
+
+/** Returns the calls of each try. One process makes them all, each in a subshell. */
+async function runInBash(code, tries, { folder, env }, seed) {
+  const files = tries.map(({ failing }) => join(folder, `${seed}-bash-${failing}`));
+  const runs = tries.map(
+    ({ failing, how }, index) =>
+      `(CALLS=${files[index]} FAILING=${failing} HOW=${how}\n${code}\n) </dev/null`,
+  );
+  await execa('bash', { env, input: [commands, ...runs].join('\n'), stdout: 'ignore' });
+  return files.map(readCalls);
+}
+
+/** Returns a description of each try in which the runner differs from bash, or stops in the wrong place. */
+async function findDifferences(seed, shell, bench) {
+  const program = drawProgram(seed);
+  const risk = program.onlyReads ? 'read-only' : 'mutating';
+  const [step] = stepsOf(`~~~bash risk=${risk}\n${program.code}\n~~~\n`);
+  const tries = listTries(seed, program);
+  const inBash = await runInBash(program.code, tries, bench, seed);
+  const differences = [];
+  for (const [index, { failing, how, mustStop }] of tries.entries()) {
+    const file = join(bench.folder, `${seed}-runner-${failing}`);
+    shell.session.prepend(`CALLS=${file} FAILING=${failing} HOW=${how}; `);
+    const { outcome } = judgeStep(step, await shell.observe(shellTextOf(step)), {});
+    const all = inBash[index];
+    const place = all.findIndex((call) => call.split(' ')[0] === `${failing}`);
+    const expected =
+      mustStop && place >= 0
+        ? { outcome: 'fail', calls: all.slice(0, place + 1) }
+        : { outcome: 'pass', calls: all };
+    const seen = { outcome, calls: readCalls(file) };
+    if (JSON.stringify(seen) !== JSON.stringify(expected))
+      differences.push({ seed, risk, code: program.code, failing, how, expected, seen });
+  }
+  return differences;
+}
+
+/** The shells share the programs among them. `PATH` decides which bash both sides use. */
+const shells = [
+  { name: 'the local shell', bench: localShell, share: [1, 2, 3, 5, 6] },
+  { name: 'the shell of a target', bench: remoteShell('env'), share: [0, 4] },
+  { name: 'bash 4.4', bench: localShell, share: [7], ...oldBash },
+];
+
+for (const { name, bench, share, PATH = process.env['PATH'], needsIt } of shells) {
+  test(`in ${name}, a step does what bash does, and stops at the first failure that it does not handle`, {
+    ...needsIt,
+    timeout: 120_000 + seeds.length * 1000,
+  }, async () => {
+    const folder = await scratchFolder({ ...data, 'commands.sh': commands });
+    const env = { ...currentEnvironment(), PATH, DATA: folder };
+    const shell = bench.openShell({ env });
+    await shell.run(`. ${folder}/commands.sh`);
+    const differences = [];
+    for (const seed of seeds.filter((each) => share.includes(each % 8)))
+      differences.push(...(await findDifferences(seed, shell, { folder, env })));
+    expect(differences.slice(0, 3)).toEqual([]);
+  });
+}
