@@ -115,7 +115,7 @@ export function drawProgram(seed) {
       () => act(place, `"${substitution(place, depth)}"`),
       () => `export VALUE="${substitution(place, depth)}"; ${act(place, '"$VALUE"')}`,
       () => `for item in ${substitution(place, depth)} last; do ${act(above(place))}; done`,
-      () => `{ ${act(place)} <<END\n${substitution(place, depth)}\nEND\n}`,
+      () => `{ ${act(place)} <<END${depth}\n${substitution(place, depth)}\nEND${depth}\n}`,
       () => `head -n 1 <(${produce(discarded(place))})`,
       () => `[[ -d /absent && -n $(${act('plain')}) ]] || ${act(place)}`,
       () => `eval '${act(above(place))}; ${act(place)}'`,
