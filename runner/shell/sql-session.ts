@@ -28,18 +28,18 @@ const alreadySent = 'The COMMIT had been sent, so the change may have taken effe
  * takes the line breaks after the parts out of the line numbers.
  */
 const watchErrors = [
-  "__rb_watch() { local LC_ALL=C __rb_line __rb_parts=0 __rb_done= __rb_place='^(psql:<stdin>:)([0-9]+)(:.*)'",
+  "__rb_watch() { local LC_ALL=C __rb_line __rb_parts=0 __rb_done= __rb_place='^(psql:<stdin>:)([0-9]+)(:.*)';",
   'while IFS= builtin read -r __rb_line; do case $__rb_line in',
-  `*${readyMark}) ((++__rb_parts == 1)) || trap 'builtin echo ${alreadySent}; builtin exit 143' TERM`,
+  `*${readyMark}) ((++__rb_parts == 1)) || trap 'builtin echo ${alreadySent}; builtin exit 143' TERM;`,
   '  builtin echo >&"$__rb_go" ;;',
   `*${doneMark}) __rb_done=yes ;;`,
-  `*${exitMark}=*) builtin printf %s "\${__rb_line%${exitMark}=*}"`,
-  '  [[ ${__rb_line##*=} == 0 && -z $__rb_done ]] || return "${__rb_line##*=}"',
+  `*${exitMark}=*) builtin printf %s "\${__rb_line%${exitMark}=*}";`,
+  '  [[ ${__rb_line##*=} == 0 && -z $__rb_done ]] || return "${__rb_line##*=}";',
   '  break ;;',
-  '*) [[ ! $__rb_line =~ $__rb_place ]] || __rb_line=${BASH_REMATCH[1]}$((BASH_REMATCH[2] - __rb_parts))${BASH_REMATCH[3]}',
+  '*) [[ ! $__rb_line =~ $__rb_place ]] || __rb_line=${BASH_REMATCH[1]}$((BASH_REMATCH[2] - __rb_parts))${BASH_REMATCH[3]};',
   `  builtin printf '%s\\n' "$__rb_line" ;;`,
   `esac; done; builtin echo ${unfinished}; return 3; }`,
-].join('\n');
+].join(' ');
 
 /** Returns commands for a subshell with `set -u`. `client` is the command that starts psql. */
 export function feedSqlStep(step: Step, sql: SqlFacts, client: string): string {
@@ -59,14 +59,13 @@ export function feedSqlStep(step: Step, sql: SqlFacts, client: string): string {
   // A shell on a target may not hear that the runner has given up, so the feeder also watches the time.
   const isInTime = step.background ? '' : ` && ((SECONDS <= ${Math.ceil(step.timeoutMs / 1000)}))`;
   const feedAll = [feed, ...others].join(` && builtin read -r${isInTime} && `);
-  const script = [
-    `set +e; ${watchErrors}`,
+  return [
+    `${start}; set +e; ${watchErrors}`,
     // The feeder stays until its input is closed, because bash forgets the pipes of a coprocess that has ended.
     `coproc __rb_feeder { SECONDS=0; ${feedAll}; exec >&-; while builtin read -r; do :; done; } 2>/dev/null`,
     'exec {__rb_in}<&"${__rb_feeder[0]}"- {__rb_go}>&"${__rb_feeder[1]}"- {__rb_out}>&1',
     // A process that the client leaves behind may keep standard error open, so a mark says that it has ended.
     `{ ( exec <&"$__rb_in"- >&"$__rb_out"- {__rb_go}>&-; ${client} ) 2>&1; builtin echo ${exitMark}=$?; } | __rb_watch >&2`,
     '__rb_code=$?; exec {__rb_in}<&- {__rb_go}>&-; builtin wait $!; builtin exit $__rb_code',
-  ];
-  return `${start}; \\builtin eval ${quoteForBash(script.join('\n'))}`;
+  ].join('; ');
 }

@@ -4,7 +4,7 @@ import type { Section, SqlFacts, Step } from '../../model/runbook.ts';
 import { namesSetBy } from '../../model/step-variables.ts';
 import { findNodes } from '../sql/parser.ts';
 import { listStatements, readSqlScript, type SqlScript } from '../sql/script.ts';
-import { followTransactions, readControl, refusesTransaction } from '../sql/transactions.ts';
+import { listCommitPlaces, readControl, refusesTransaction } from '../sql/transactions.ts';
 import { connectionVariables, resultVariables } from '../sql/variables.ts';
 
 export function withSqlFacts(
@@ -35,7 +35,7 @@ function readFacts({ code, risk, transaction }: Step, declared: ReadonlySet<stri
       name,
       hasFallback: connectionVariables.has(name) && !declared.has(name),
     })),
-    commitsAt: followTransactions(script).commitsAt,
+    commitsAt: listCommitPlaces(script),
     ends: script.ends,
   };
 }

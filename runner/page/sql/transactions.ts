@@ -72,13 +72,27 @@ function isQuit(part: SqlStatement | PsqlCommand): boolean {
   return part.kind === 'command' && (part.name === 'q' || part.name === 'quit');
 }
 
+/**
+ * Returns where the runner can last hold back each `COMMIT` and `\q`. Inside `\if` or `\restrict`, psql may not execute the
+ * command with which it says that it has come so far, so the place is before those.
+ */
+export function listCommitPlaces({ parts }: SqlScript): readonly number[] {
+  const places = new Set<number>();
+  const blocks: number[] = [];
+  for (const part of parts) {
+    const name = part.kind === 'command' ? part.name : readControl(part);
+    if (name === 'if' || name === 'restrict') blocks.push(part.start);
+    if (name === 'endif' || name === 'unrestrict') blocks.pop();
+    if (name === 'commit' || isQuit(part)) places.add(blocks[0] ?? part.start);
+  }
+  return [...places];
+}
+
 export interface Course {
   /** A `BEGIN` whose transaction may still be open when the step ends. */
   readonly leftOpen: SqlStatement | undefined;
   /** The statements that run while the step has no transaction of its own. */
   readonly outside: readonly SqlStatement[];
-  /** Where the way to a `COMMIT` or `\q` begins: at that command, or at the outermost `\if` around it. */
-  readonly commitsAt: readonly number[];
   /** An `\if` that has no `\endif`. */
   readonly openCondition: PsqlCommand | undefined;
 }
@@ -96,13 +110,10 @@ interface Condition {
 /** Follows a step's own transactions through each branch of its conditions. */
 export function followTransactions({ parts }: SqlScript): Course {
   const outside: SqlStatement[] = [];
-  const commitsAt = new Set<number>();
   const conditions: Condition[] = [];
   const atEnd: States[] = [];
   let states: States = [undefined];
   for (const part of parts) {
-    if (isQuit(part) || (part.kind === 'statement' && readControl(part) === 'commit'))
-      commitsAt.add((conditions[0]?.command ?? part).start);
     if (isQuit(part)) {
       atEnd.push(states);
       states = [];
@@ -116,7 +127,6 @@ export function followTransactions({ parts }: SqlScript): Course {
   return {
     leftOpen: [...atEnd.flat(), ...states].find(Boolean),
     outside,
-    commitsAt: [...commitsAt],
     openCondition: conditions[0]?.command,
   };
 }

@@ -77,6 +77,7 @@ const begin = fc.constantFrom('BEGIN;\n', 'start transaction; ');
 const end = fc.constantFrom(
   'COMMIT;\n',
   'END; ',
+  '\\restrict key\nCOMMIT;\n\\unrestrict key\n',
   'ROLLBACK;\n',
   'COMMIT AND CHAIN; DELETE FROM TABLE_NAME; ABORT;\n',
   '\\if true\nCOMMIT;\n\\else\nROLLBACK;\n\\endif\n',

@@ -254,6 +254,17 @@ ${block('sql risk=mutating', insert)}${anything}`;
     expect(await run(folder)).toMatchObject({ exitCode: 0 });
   });
 
+  test('is not committed late while the runner cannot end it', async () => {
+    const body = block('sql risk=mutating timeout=2s', slowly(1).repeat(4)) + anything;
+    const runner = startCli(await createProject(body), ['run', 'page.md']);
+    onTestFinished(() => void runner.kill('SIGKILL'));
+    const sleeping = "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'";
+    await expect.poll(() => server.query(sleeping)).toBe('1');
+    runner.kill('SIGSTOP');
+    await expect.poll(countSessions).toBe('0');
+    expect(await listNotes()).toBe('old');
+  });
+
   test('is ended in the server when the runner is killed', async () => {
     const body = block('sql risk=mutating timeout=9m', `VACUUM notes; ${slowly(500)}`) + anything;
     const runner = startCli(await createProject(body), ['run', 'page.md']);
