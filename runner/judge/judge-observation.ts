@@ -1,6 +1,5 @@
 // The one judge of a step, for a run and for a reader's paste. Pure function: the same observation always gets the same verdict.
 
-import { needsClient } from '../model/clients.ts';
 import type { Decision } from '../model/decision.ts';
 import { formatDuration } from '../model/duration.ts';
 import { expectedExitOf } from '../model/exit-code.ts';
@@ -230,9 +229,9 @@ function tooLate(ending: Extract<Ending, { kind: 'deadline' }>): string {
   return `Timed out after \`${limit}\` (${limitNames[ending.limit]})`;
 }
 
-/** The runner can only end a client. Its server goes on with a change that is in no transaction of the runner's. */
+/** The runner can only end a client, such as `ssh` or psql. Its server goes on with a change that is in no transaction of the runner's. */
 function describeAftermath(step: Step): string {
-  const mayGoOn = needsClient(step) && (isChange(step) || step.sql) && !step.sql?.isOneTransaction;
+  const mayGoOn = (isChange(step) || step.sql) && !step.sql?.isOneTransaction;
   return mayGoOn ? '. Its change may still be running, or may have taken effect' : '';
 }
 

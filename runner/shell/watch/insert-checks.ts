@@ -17,6 +17,7 @@ import {
   isNegated,
   listMembers,
   listNodes,
+  listRedirections,
   listSubstitutions,
   nameCommand,
   type Substitution,
@@ -190,12 +191,19 @@ class Watcher {
       this.#insert(node.pos, `${before}; `);
     const members = listMembers(node);
     const isAlone = members.length === 1 && !isNegated(node);
-    for (const [index, member] of members.entries())
+    for (const [index, member] of members.entries()) {
+      // In a substitution, bash 5.2 drops the first semicolon after a here-document, wherever that is. So one follows it.
+      const needsSemicolon =
+        index < members.length - 1 &&
+        listRedirections(member).some(({ type }) => type === 'HereDoc');
+      if (needsSemicolon) this.#insert(member.pos, '{ ');
       this.#command(member, {
         contexts: inside[index] ?? [],
         keepsStatus: place.keepsStatus && isAlone,
         endsJob: place.endsJob === true && isAlone,
       });
+      if (needsSemicolon) this.#insert(member.end, `; ${writeCall('follow_stop')}; }`);
+    }
     if (!place.keepsStatus && !takesPlaceOfJob(node, place)) this.#insert(node.end, `; ${after}`);
   }
 

@@ -90,6 +90,7 @@ export function drawProgram(seed) {
     pick([
       () => `$(${list(discarded(place), depth)})`,
       () => `$(${produce(discarded(place))} | ${pick(['head -n 1', 'wc -l'])})`,
+      () => `$(cat <<TEXT | wc -l\ntext\nTEXT\n)`,
       () => `\`${act(discarded(place))}\``,
       () => `\${UNSET:-$(${act(discarded(place))})}`,
     ])();
@@ -115,7 +116,8 @@ export function drawProgram(seed) {
       () => act(place, `"${substitution(place, depth)}"`),
       () => `export VALUE="${substitution(place, depth)}"; ${act(place, '"$VALUE"')}`,
       () => `for item in ${substitution(place, depth)} last; do ${act(above(place))}; done`,
-      () => `{ ${act(place)} <<END${depth}\n${substitution(place, depth)}\nEND${depth}\n}`,
+      () =>
+        `{ ${act(above(place))} <<END${depth}\n${substitution(above(place), depth)}\nEND${depth}\n${act(place)}\n}`,
       () => `head -n 1 <(${produce(discarded(place))})`,
       () => `[[ -d /absent && -n $(${act('plain')}) ]] || ${act(place)}`,
       () => `eval '${act(above(place))}; ${act(place)}'`,

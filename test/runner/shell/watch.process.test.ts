@@ -9,6 +9,9 @@ import { scratchFolder } from '../../support/scratch.ts';
 import { localShell, see } from '../../support/shell.ts';
 
 const correct = [
+  ['mutating', 'x=$(cat <<E | tr a b\na\nE\n); echo $x'],
+  ['mutating', 'x=$(while read l; do echo $l; done <<E\na\nE\necho z\n); echo $x'],
+  ['mutating', 'cat <(cat <<E\na\nE\n); x=$(for i in 1; do cat <<E | cat\na\nE\ndone); echo $x'],
   [
     'mutating',
     '[ "$(grep x /dev/null | wc -l)" = 0 ] && echo none; ls "$(false | cat)" || echo no',
