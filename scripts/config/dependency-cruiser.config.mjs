@@ -19,7 +19,7 @@ const phases = [
   'cli/commands/update/rewrite',
   'cli/commands/vacuity/examine',
 ];
-const sharedByPhases = 'model/|page/sql/|mask/secrets\\.ts$|system/random-word\\.ts$';
+const sharedByPhases = 'model/|page/(?:bash|sql)/|mask/secrets\\.ts$|system/random-word\\.ts$';
 const tools = [
   '@20minutes/s3rver',
   '@axe-core/playwright',

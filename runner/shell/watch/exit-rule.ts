@@ -10,7 +10,7 @@ import {
   nameCommand,
   type Substitution,
   withoutRedirections,
-} from '../../model/shell-tree.ts';
+} from '../../page/bash/tree.ts';
 import { atLeast, type Context, tolerates } from './context.ts';
 
 /** The letters by which the shell knows each set of exit codes. All of them have 0. */

@@ -22,7 +22,7 @@ import {
   nameCommand,
   type Substitution,
   withoutRedirections,
-} from '../../model/shell-tree.ts';
+} from '../../page/bash/tree.ts';
 import { quoteForBash } from '../quote.ts';
 import {
   type Contexts,

@@ -15,7 +15,7 @@ import {
   listRedirections,
   listSubstitutions,
   nameCommand,
-} from '../../model/shell-tree.ts';
+} from '../../page/bash/tree.ts';
 import {
   type Contexts,
   pipeStatus,

@@ -1,6 +1,6 @@
 // Works out what a command's place in its list or chain says about its failure. All functions are pure.
 import type { AndOr, Command, CommandNode, PipelineNode, Statement } from 'unbash';
-import { beginsByReading, listRedirections, nameCommand } from '../../model/shell-tree.ts';
+import { beginsByReading, listRedirections, nameCommand } from '../../page/bash/tree.ts';
 import type { Contexts } from './calls.ts';
 import { atLeast, beforeAnd, beforeOthers, type Context, handledAs } from './context.ts';
 import { hideMessages } from './redirections.ts';

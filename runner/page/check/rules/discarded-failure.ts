@@ -1,6 +1,7 @@
 // Finds changes that depend on a command whose exit code bash discards: one in a substitution, or before a pipe.
 import { type Command, parse, type SyntaxNode } from 'unbash';
 import type { Step } from '../../../model/runbook.ts';
+import { isChange } from '../../../model/step-class.ts';
 import {
   findAssignedValue,
   hideSubstitutions,
@@ -8,8 +9,7 @@ import {
   listSubstitutions,
   nameCommand,
   type Substitution,
-} from '../../../model/shell-tree.ts';
-import { isChange } from '../../../model/step-class.ts';
+} from '../../bash/tree.ts';
 import { onlyReads } from '../changes/only-reads.ts';
 import type { StepTrace } from '../changes/recognise.ts';
 import { type CheckedPage, codeSpan, listReadersSteps, type Violation } from '../rule.ts';

@@ -1,6 +1,6 @@
 // Finds the failures that a plain shell would pass over: those of a command that others follow, and those in a pipe.
 import { type CommandNode, type Pipeline, parse, type Statement } from 'unbash';
-import { beginsByReading } from '../../../model/shell-tree.ts';
+import { beginsByReading } from '../../bash/tree.ts';
 
 export interface Unguarded {
   /** `sequence`: `next` runs although the command has failed. `pipe`: `next` gives the pipeline its exit code. */
