@@ -122,9 +122,9 @@ export { ChangesError } from './model/error.ts';
 export { type Gap, noAnswerInTime, notRunCode, type Topics } from './model/gaps.ts';
 export type { Host, HostBasics, Offset } from './model/host.ts';
 export {
-  isSecretName,
   maskLikelySecrets,
   maskLine,
+  mayNameSecret,
   quoteText,
   secretMarker,
   shieldQuote,

@@ -1,9 +1,9 @@
 // Makes text from a host fit to print.
-import { secretMarker } from '../../runner/mask/secrets.ts';
+import { mayNameSecret, secretMarker } from '../../runner/mask/secrets.ts';
 import { maskSettingLine, systemPath, unquote } from './setting-line.ts';
 
-export { isSecretName, maskLikelySecrets, maskSettingLine as maskLine } from './setting-line.ts';
-export { secretMarker };
+export { maskLikelySecrets, maskSettingLine as maskLine } from './setting-line.ts';
+export { mayNameSecret, secretMarker };
 
 /** `30s`, `512M`, `true` or `10.0.0.1:80`. */
 const plainValue =

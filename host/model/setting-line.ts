@@ -1,20 +1,11 @@
 // Masks the logs and settings of a host. Nobody has chosen what is quoted from them, so more is hidden than in a step's output.
-import { maskForms, secretMarker } from '../../runner/mask/secrets.ts';
+import { maskForms, mayNameSecret, secretMarker } from '../../runner/mask/secrets.ts';
 
 /** For logs and prose. It also hides the user in a URL, and long hexadecimal words, which may be keys. */
 export function maskLikelySecrets(text: string): string {
   return maskForms(text)
     .replaceAll(/(?<=:\/\/)[^/\s]{1,400}(?=@)/g, secretMarker)
     .replaceAll(/[A-Za-z\d]{32,}/g, (word) => (/\d|^[a-f]+$/.test(word) ? secretMarker : word));
-}
-
-/** Matches a part of a name that may have a secret, as in `smtp_pw` or `webhook_url`, but not `auth_mode`. */
-const secretName =
-  /pass|key|secret|token|credential|bearer|cookie|webhook|licen[sc]e|salt|dsn|auth(?![_-]mode)|(?:pwd?|pin|(?<![a-z])(?:psk|community))(?![a-z])/i;
-
-/** True if a setting or an option of this name may have a secret as its value. */
-export function isSecretName(name: string): boolean {
-  return secretName.test(name);
 }
 
 /** `/etc/db/node.key`, or `-/etc/default/db` in a unit of systemd. */
@@ -56,7 +47,7 @@ function findSecretValue(line: string): number | undefined {
   for (const match of line.matchAll(valueIntroduction)) {
     const [introduction, setting, word, credentialOption, first = ''] = match;
     const name = setting ?? word ?? '';
-    const isSecret = credentialOption !== undefined || name === '--user' || isSecretName(name);
+    const isSecret = credentialOption !== undefined || name === '--user' || mayNameSecret(name);
     if (isSecret && !isHarmless(name, unquote(first))) return match.index + introduction.length;
   }
   return undefined;

@@ -1,10 +1,12 @@
 // Finds the values that a text gives to the name of a secret, in the syntax of any configuration file or command line.
-import { classifyName, isNamedSecret, looksGenerated, namesSecret } from './names.ts';
+import { classifyName, isNamedSecret, looksGenerated, namesSecret, secretStem } from './names.ts';
 import type { Span } from './spans.ts';
 
 /** Matches every name that may be that of a secret, such as `DB_PASSWORD`, `--api-key` or `smtp.pw`. */
-const candidate =
-  /(?<![\w.-])(?=[\w.-]{0,60}?(?:pass|pw|secret|token|cred|key|psk|auth|bearer|cookie|pat|salt|sig|sess|hook|pin|otp))[\w.-]{2,100}(?![\w.-])/gi;
+const candidate = new RegExp(
+  String.raw`(?<![\w.-])(?=[\w.-]{0,60}?(?:${secretStem.source}))[\w.-]{2,100}(?![\w.-])`,
+  'gi',
+);
 
 /** A quoted text, or a word that ends before the next pair, as `a` does in `pwd=a;uid=b`. */
 const value = String.raw`(?:"((?:[^"\\\n]|\\.){1,4000})"|'([^'\n]{1,4000})'|["']?((?:(?![;&,][\w.-]{1,40}(?: \w+)?=)[^\s"']|["'](?=\w)){1,4000}))`;
@@ -92,9 +94,21 @@ function isSetting({ name, syntax, separator, before, after }: Assignment, given
   // `/etc/db/cluster-secret: too short`, `PASS: test_1`, `arn:aws:secret:shop`
   if (before.endsWith('/') || name === 'PASS' || (separator === ':' && before.endsWith(':')))
     return looksGenerated(given) && separator === ':' && before.endsWith('/');
-  // `cannot get token: connection refused`
+  if (isReason(name, before, given)) return false;
+  // `for the token: see the vault`
   const isSentence = /^[A-Za-z][a-z]*$/.test(given) && /^:? [a-z]/i.test(after);
   return !(isSentence && (/\w $/.test(before) || classifyName(name) !== 'password'));
+}
+
+/** Matches the start of a message that ends with what an action has failed on, as in `failed to read the `. */
+const failedAction =
+  /\b(?:(?:error|failed)(?: while)? \w+ing|(?:failed|unable) to \w+|(?:cannot|can't|could not|couldn't) \w+) (?:(?!with |using )[\w-]+ ){0,3}$/i;
+
+/** Returns true for `Throttled` in `error reading secret: Throttled`. A single word may well be a password, though. */
+function isReason(name: string, before: string, given: string): boolean {
+  const isPassword = classifyName(name) === 'password';
+  const reason = isPassword ? /:$|(?:Error|Exception|Denied|Found)$/ : /:$|^[A-Za-z/.]+$/;
+  return failedAction.test(before) && reason.test(given);
 }
 
 function isOption(name: string): boolean {
@@ -105,7 +119,7 @@ function isOption(name: string): boolean {
 function isDirective(name: string, before: string, after: string): boolean {
   if (/^(?:requirepass|masterauth)$/.test(name)) return true;
   const isWholeLine = /^[\s+-]*$/.test(before) && /^["']?;?\s*$/.test(after);
-  const isCompound = /[a-z][_-][a-z]/i.test(name) && namesSecret(name);
+  const isCompound = /[a-z][_-][a-z]/i.test(name) && (namesSecret(name) || name === 'secret_id');
   return (
     isWholeLine && (isCompound || (/^[a-z]+$/.test(name) && classifyName(name) === 'password'))
   );

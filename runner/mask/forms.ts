@@ -2,7 +2,7 @@
 import { findAssignedSecrets } from './assignments.ts';
 import { isNoValue, looksGenerated } from './names.ts';
 import { findRandomWords } from './random-words.ts';
-import { locateGroups, type Span } from './spans.ts';
+import { compileForm, locateGroups, type Span } from './spans.ts';
 
 /** Formats that only secrets have. */
 export const tokenFormats = [
@@ -21,7 +21,7 @@ export const tokenFormats = [
 ];
 
 /** A word or a quoted text, as in `hunter2` or `"a b"`. */
-const argument = String.raw`(?!-)(?:"([^"\n]{1,400})"|'([^'\n]{1,400})'|([^\s"'\x60]+))`;
+export const argument = String.raw`(?!-)(?:"([^"\n]{1,400})"|'([^'\n]{1,400})'|([^\s"'\x60]+))`;
 
 /** Programs that take a password after a short option, which means something else to others, as `-p` does to `ssh`. */
 const passwordOptions = [
@@ -48,10 +48,10 @@ const forms = [
   /\b(?:PASSWORD|IDENTIFIED(?: WITH \w+)? BY)(?: E?|\()'((?:[^'\n]|''){1,400})'/i,
   // `machine db login app password hunter2`, as in `.netrc`
   /\b(?:machine[ \t]+\S+|login[ \t]+\S+|default)[ \t]+password[ \t]+(?:"([^"\n]+)"|([^\s`]+))(?=[ \t]*(?:$|`|login|account|machine|port))/m,
-  // `db:5432:shop:app:hunter2`, as in `.pgpass`
-  /(?<![^\s`"':])[\w./*+-]{1,253}:(?:\*|[56]\d{3}|\d{1,2}432):(?:\*|[A-Za-z_][\w.$-]*):(?:\*|[A-Za-z_][\w.@$-]*):(?![\da-f]{0,4}:)([^\s`"]+(?: [^\n`"]*$)?)/m,
+  // `db:5432:shop:app:hunter2`, as in `.pgpass`, but not `app.log:5123:ERROR:root:disk is full` from `grep -Hn`
+  /(?<![^\s`"':])[\w./*+-]{1,253}(?<!\.(?:log|out|txt)[.\d]*):(?:\*|[56]\d{3}|\d{1,2}432):(?!(?:DEBUG|INFO|WARN(?:ING)?|ERROR|CRITICAL|FATAL):)(?:\*|[A-Za-z_][\w.$-]*):(?:\*|[A-Za-z_][\w.@$-]*):(?![\da-f]{0,4}:)([^\s`"]+(?: [^\n`"]*$)?)/m,
   // The same with any other port, which only counts as a whole line.
-  /^(?:\S{0,200}pgpass:)?[\w./+-]{1,253}:[1-9]\d{3,4}:(?:\*|[A-Za-z_][\w.$-]*):(?:\*|[A-Za-z_][\w.@$-]*):(?![a-z]+$|[\da-f:]+$)(\S+)$/m,
+  /^(?:\S{0,200}pgpass:)?[\w./+-]{1,253}(?<!\.(?:log|out|txt)[.\d]*):[1-9]\d{3,4}:(?!(?:DEBUG|INFO|WARN(?:ING)?|ERROR|CRITICAL|FATAL):)(?:\*|[A-Za-z_][\w.$-]*):(?:\*|[A-Za-z_][\w.@$-]*):(?![a-z]+$|[\da-f:]+$)(\S+)$/m,
   // `Uid=app;Password=two words;`, as in a connection string
   /(?<=^|;) ?(?:Password|Pwd)=([^;\n"'=]{1,200});/im,
   // `password: |` above an indented line, as in YAML
@@ -75,7 +75,9 @@ const forms = [
   /\bBearer (?![a-z]+\b(?![\w.-]))([^\s"'`]+)/,
   /\bCookie: ([^\s"'`;]+(?:; [^\s"'`;]+)*)/i,
   // `postgres://app:hunter2@db`
-  /:\/\/[^\s/:@]{0,200}:([^\s/]{1,400})@/,
+  /:\/\/[^\s/:@]{0,200}:([^\s/]{1,400})@(?!sha256:)/,
+  // The same with a slash in the password, which must not begin like a port and a path
+  /:\/\/[\w.%+-]{0,200}:(?!\d*\/)([^\s"',@]{1,400})@(?!sha256:)/,
   // `https://hunter22@git.example`, where a token stands in the place of the user
   /\bhttps?:\/\/(?=[A-Za-z_-]{0,60}\d)(?:([\w-]{8,200})@|([\w-]{20,200}):[^\s/]{0,400}@)/,
   // `https://hooks.slack.com/services/T0/B0/x`, and the webhooks of other chats and pagers
@@ -85,17 +87,21 @@ const forms = [
   // `$6$salt$hash`, as in `/etc/shadow`, and the verifier of a role in PostgreSQL
   /(\$(?:[156y]|2[aby]|apr1|argon2id?)\$[\w./=,+-]{1,64}\$[\w./=,+$-]{16,})/,
   /\bSCRAM-SHA-256\$(\d+:[\w+/=$:]{16,})/,
-].map((form) =>
-  typeof form === 'string' ? new RegExp(form, 'dg') : new RegExp(form, `${form.flags}dg`),
-);
+].map(compileForm);
 
 /** Matches a secret in a sentence, as in `the password is hunter22` or `password for root@db: hunter22`. */
 const inSentence =
   /\b(?:password|passphrase|token|api key(?= is))(?:(?: is generated)? for \S{1,80}:| is:?| was| to)?[ \t]{1,40}["'`]?([^\s"'`]*[^\s"'`.,;:)])/dgi;
 
-/** Returns the places of all secrets that are recognized without knowing them. They may overlap. */
-export function findForms(text: string): readonly Span[] {
-  return text.includes('\x1b') ? findInColoredText(text) : findInPlainText(text);
+type Finder = (text: string) => readonly Span[];
+
+/**
+ * Returns the places of all secrets that are recognized without knowing them. They may overlap. `findMore` brings the
+ * rules that a browser does not load.
+ */
+export function findForms(text: string, findMore: Finder = () => []): readonly Span[] {
+  const find: Finder = (plain) => findInPlainText(plain).concat(findMore(plain));
+  return text.includes('\x1b') ? findInColoredText(text, find) : find(text);
 }
 
 function findInPlainText(text: string): readonly Span[] {
@@ -114,7 +120,7 @@ function findInPlainText(text: string): readonly Span[] {
 const colorOrCharacter = /\x1b\[[\d;]{0,40}[mK]|(.)/gs;
 
 /** `grep --color` and `jq -C` put codes between a name and its value. */
-function findInColoredText(text: string): readonly Span[] {
+function findInColoredText(text: string, find: Finder): readonly Span[] {
   const places: number[] = [];
   const plain = text.replaceAll(
     colorOrCharacter,
@@ -123,7 +129,7 @@ function findInColoredText(text: string): readonly Span[] {
       return character ?? '';
     },
   );
-  return findInPlainText(plain).map(({ from, to }) => ({
+  return find(plain).map(({ from, to }) => ({
     from: places[from] ?? 0,
     to: (places[to - 1] ?? 0) + 1,
   }));

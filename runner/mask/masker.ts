@@ -1,11 +1,12 @@
 // The one masker between a command's output and all that is written or sent. It hides the secrets that it has been told,
 // in every spelling, and whatever has the form of one. Deterministic, and in time that grows with the text alone.
 import { shortestSecret } from '../model/parameter-value.ts';
+import { findAllForms } from './all-forms.ts';
 import { type Found, findPieces, unmistakableLength } from './find-pieces.ts';
-import { findForms } from './forms.ts';
 import { isNamedSecret } from './names.ts';
 import { type Needle, needlesOf, wholeNeedlesOf } from './needles.ts';
-import { byForm, labelSecret, mergeSpans, replaceSpans, secretMarker } from './spans.ts';
+import { findPrintedKeys } from './printed-keys.ts';
+import { byForm, labelSecret, mergeSpans, replaceSpans, type Span, secretMarker } from './spans.ts';
 import { spelledOut, textsOf } from './spellings.ts';
 import { SubstringIndex } from './substring-index.ts';
 
@@ -59,10 +60,14 @@ export class Masker {
     }
   }
 
-  /** Adds the secrets that the text gives away by their form, so that they are masked where they stand alone too. */
-  learnForms(text: string): void {
-    const values = findForms(text)
+  /**
+   * Adds the secrets that the text gives away by their form, so that they are masked where they stand alone too. `code`
+   * is the script that has printed the text.
+   */
+  learnForms(text: string, code = ''): void {
+    const values = findAllForms(text)
       .map(({ from, to }) => text.slice(from, to))
+      .concat(findPrintedKeys(code, text))
       .filter((value) => value.length <= learnedMax.characters && !value.includes('\n'))
       .filter((value) => isDistinct(value, 12) && !this.#searches.has(value));
     for (const value of [...new Set(values)].slice(0, learnedMax.values - this.#formCount)) {
@@ -83,8 +88,13 @@ export class Masker {
     const shares = new Map<string, string>();
     const wrapped = new Map<string, string>();
     const found = outputs.flatMap((output) =>
-      this.find(output).map(({ name, from, to }) => ({ name, text: output.slice(from, to) })),
+      this.find(output).map((span) => ({
+        name: span.name,
+        text: output.slice(span.from, span.to),
+        needsContext: span.name === byForm && needsOtherLines(output, span),
+      })),
     );
+    const cells = new Set(found.filter((each) => each.needsContext).map(({ text }) => text));
     for (const { name, text } of found) {
       if (text.includes('\n')) for (const line of text.split('\n')) wrapped.set(line.trim(), name);
       else if (name === byForm) shares.set(text, name);
@@ -95,7 +105,7 @@ export class Masker {
     const masker = new Masker();
     masker.#searches.set('', {
       needles: [...wrapped].flatMap(([share, name]) => wholeNeedlesOf(name, share)),
-      finders: [(text) => this.#findKnown(text), wholeShares(shares)],
+      finders: [(text) => this.#findKnown(text), wholeShares(shares), wholeWords(cells)],
       isGuess: false,
     });
     return masker;
@@ -103,7 +113,7 @@ export class Masker {
 
   /** Positions of secrets in order, without overlaps. */
   find(text: string): readonly Found[] {
-    const forms = findForms(text).map((span) => ({ ...span, name: byForm }));
+    const forms = findAllForms(text).map((span) => ({ ...span, name: byForm }));
     const known = this.#findKnown(text);
     let next = 0;
     // Where a form contains a known secret, the name of that one says more.
@@ -178,4 +188,35 @@ function wholeShares(shares: ReadonlyMap<string, string>): Finder {
       const to = index + match.length;
       return name === undefined ? [] : [{ name, from: to - share.length, to }];
     });
+}
+
+/** A line may be of any length, so only this much before and behind a secret is looked at again. */
+const surroundingsMax = 200;
+
+/** Returns whether only another line gives the secret away, as the heading of its column does. */
+function needsOtherLines(output: string, { from, to }: Span): boolean {
+  const secret = output.slice(from, to);
+  if (secret.includes('\n')) return false;
+  const before =
+    output
+      .slice(Math.max(0, from - surroundingsMax), from)
+      .split('\n')
+      .at(-1) ?? '';
+  const after = output.slice(to, to + surroundingsMax).split('\n', 1)[0] ?? '';
+  return !findAllForms(before + secret + after).some(
+    (span) => span.from <= before.length && span.to >= before.length + secret.length,
+  );
+}
+
+/** Finds each of the values where it is not part of a longer word. A diff may have collapsed its blanks. */
+function wholeWords(values: ReadonlySet<string>): Finder {
+  const spellings = [...values].flatMap((value) => [value, value.replaceAll(/\s+/g, ' ')]);
+  const byStart = Map.groupBy(new Set(spellings), (value) => value.slice(0, 2));
+  return (text) =>
+    [...(values.size === 0 ? [] : text.matchAll(/(?<!\w)\S/g))].flatMap(({ index }) =>
+      (byStart.get(text.slice(index, index + 2)) ?? [])
+        .filter((value) => text.startsWith(value, index))
+        .map((value) => ({ name: byForm, from: index, to: index + value.length }))
+        .filter(({ to }) => !/\w/.test(text.charAt(to))),
+    );
 }

@@ -1,5 +1,9 @@
 // Tells by a name and its value whether a variable, a setting or an option holds a secret. Pure, and also runs in browsers.
 
+/** Matches a part that every name of a secret has, and many other words too. It saves a closer look at most texts. */
+export const secretStem =
+  /pass|pw|secret|token|cred|key|psk|auth|bearer|cookie|pat|salt|sig|sess|hook|pin|otp/i;
+
 /** Matches a word such as `password`, `pgpassword`, `pw` or `sshpass`. */
 const passwordWord =
   /^(?:[a-z]*pass(?:word|wd|phrase|code)|(?:db|ssh|pg|user|admin|root|smtp|mail|key|store|require|bind)?(?:pass|pwd?))$/;
@@ -27,7 +31,7 @@ const switchName =
 /** `fastcgi_pass` and `ProxyPass` hand a request on, and `first_pass` is a round. */
 const otherPass = /\b(?:proxy|[a-z]*cgi|uwsgi|grpc|memcached|first|second|last|tests?) pass$/;
 
-export type NameKind = 'password' | 'token' | 'pin' | 'webhook' | 'key-or-id' | 'doubtful';
+export type NameKind = 'password' | 'token' | 'pin' | 'webhook' | 'uuid' | 'key-or-id' | 'doubtful';
 
 /** Returns what the name says about its value, or undefined if it does not suggest a secret. */
 export function classifyName(name: string): NameKind | undefined {
@@ -36,6 +40,7 @@ export function classifyName(name: string): NameKind | undefined {
   const phrase = words.join(' ');
   if (switchName.test(phrase) || otherPass.test(phrase)) return undefined;
   if (/web ?hook/.test(phrase)) return 'webhook';
+  if (/\bsecret id$/.test(phrase)) return 'uuid';
   if (phrase === 'pass' && name !== 'PASS') return 'doubtful';
   if (/^[Kk]ey$/.test(name)) return 'key-or-id';
   return classifyEnding(words);
@@ -63,6 +68,15 @@ export function namesSecret(name: string): boolean {
   return kind === 'password' || kind === 'token';
 }
 
+/** Matches a part of a name such as `smtp_pw`, `keyring` or `sentry_dsn`, but not `auth_mode`. */
+const suspectPart =
+  /pass|key|secret|token|credential|bearer|cookie|webhook|licen[sc]e|salt|dsn|auth(?![_-]mode)|(?:pwd?|pin|(?<![a-z])(?:psk|community))(?![a-z])/i;
+
+/** Returns whether a setting may have a secret as its value. It is for quotes that nobody has chosen, and errs toward yes. */
+export function mayNameSecret(name: string): boolean {
+  return suspectPart.test(name) || namesSecret(name);
+}
+
 /** Returns true for a name such as `DB_PASSWORD_STAGING`, `api_key_2` or `SESSION`. */
 function mentionsSecret(words: readonly string[]): boolean {
   return (
@@ -75,9 +89,9 @@ function mentionsSecret(words: readonly string[]): boolean {
 /** Matches what stands in the place of a value, such as `$KEY`, `$(cat key)`, `<secret>`, `****` or `[masked]`. */
 const reference =
   /^(?:\$[({]|\{\w+:$|\$(?:[A-Z_][A-Z\d_]*|[a-z_]+|\d)(?:$|[/\\])|\{\{|<(?:[^<>]*>|[A-Z_]+$|[a-z]+$)|\[(?:secret|masked|redacted|hidden|filtered|not shown|REDACTED|FILTERED)|[[{](?:$|["{[\]}])|[^\p{L}\p{N}]{1,3}$|[*x•.…-]+$|%s$)/u;
-/** Matches a switch, a state or an error, such as `true`, `(none)`, `expired` or `EACCES:`. */
+/** Matches a switch, a state, a column's type or an error, such as `true`, `(none)`, `expired`, `text` or `EACCES:`. */
 const remark =
-  /^\(?(?:true|false|yes|no|not|on|off|none|null|nil|undefined|ok|set|unset|empty|missing|required|optional|enabled|disabled|present|absent|found|valid|invalid|expired|revoked|rotated|changed|unchanged|updated|created|accepted|rejected|denied|failed|error|unknown|redacted|hidden|sensitive|default|auto|files|compat|permission|operation|password|authentication|scram-sha-\d+|E(?:ACCES|NOENT|PERM|ISDIR))[).,:!]*$/i;
+  /^\(?(?:true|false|yes|no|not|on|off|none|null|nil|undefined|ok|set|unset|empty|missing|required|optional|enabled|disabled|present|absent|found|valid|invalid|expired|revoked|rotated|changed|unchanged|updated|created|accepted|rejected|denied|forbidden|unauthorized|timeout|failed|error|unknown|redacted|hidden|sensitive|default|auto|files|compat|text|bytea|permission|operation|password|authentication|scram-sha-\d+|E(?:ACCES|NOENT|PERM|ISDIR|OF))[).,:!]*$/i;
 /** Matches `/etc/db/node.key`, `~/.ssh/id_rsa` or `certs/node.pem`, but no base64 that begins with a slash. */
 const path =
   /^(?:(?:file:|unix:|[@-])?(?:~|\.\.?)?\/+(?:[A-Z]?[a-z_.][a-z\d_.-]*(?:\/.*)?)?|id_(?:rsa|ecdsa|ed25519)|[\w./-]+\.(?:key|pem|crt|p12|pfx|jks|json|txt|env|gpg|asc|keytab|conf|ya?ml))$/;
@@ -96,7 +110,7 @@ export function isNamedSecret(name: string, value: string): boolean {
     case 'password':
       return !isCountOrFolder(name, value);
     case 'token':
-      return !amount.test(value);
+      return !amount.test(value) && !namesObject(name, value);
     case 'pin':
       // A pin is also a contact of a chip, or the version at which a package is held.
       return /^\d{4,12}$/.test(value);
@@ -104,11 +118,20 @@ export function isNamedSecret(name: string, value: string): boolean {
       return (
         /^https?:\/\/[^/]+\//.test(value) && value.split(/[/?=]/).slice(3).some(looksGenerated)
       );
+    case 'uuid':
+      // The `secret_id` of Vault or Consul is a credential, and that of AWS is a name.
+      return uuid.test(value);
     case 'key-or-id':
       return looksGenerated(value) && value.length >= shortestKey && !uuid.test(value);
     case 'doubtful':
       return looksGenerated(value) && !uuid.test(value);
   }
+}
+
+/** A Secret is also an object of Kubernetes, as in `existingSecret: redis` or `SECRET=ingress-tls-prod`. */
+function namesObject(name: string, value: string): boolean {
+  if (/(?:existing|pull|tls|k8s)[_-]?secret$/i.test(name)) return /^[a-z][a-z\d.-]*$/.test(value);
+  return /^-*secret$/i.test(name) && /^[a-z]+\d?(?:[.-](?:[a-z]+\d?|\d{1,4}))+$/.test(value);
 }
 
 /** `PASS` also counts the tests that have passed, and `PWD` is also the working directory. */

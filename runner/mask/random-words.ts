@@ -7,6 +7,8 @@ const longWord = new RegExp(String.raw`[\w+/-]{${shortestKey},}={0,2}`, 'g');
 /** Matches the end of a text that calls the next word public, such as `SHA256:`, `ssh-rsa ` or `"cluster_id": "`. */
 const publicLead =
   /(?:(?:\b|_)(?:sha-?\d+|md5|h1|ssh-\w+|nistp\d+|pub(?:lic)?[ _-]?key|peer|id|uuid)|checksum|digest|fingerprint|hash|etag|integrity|revision)\W{1,8}$|[a-z](?:Id|ID)\W{1,8}$/i;
+/** Matches a checksum of npm, or the UUID of an LVM volume, alone or as the device mapper spells it. */
+const publicWord = /^sha\d+-|\b\w{6}(?:-\w{4}){5}-\w{6}$|\bLVM-\w{64}/;
 /** Matches a certificate or a public key in PEM. */
 const publicBlock = /-----BEGIN [A-Z ]{0,20}(?:CERTIFICATE|PUBLIC KEY)[A-Z ]{0,10}-----[\w\s+/=]*/g;
 
@@ -15,7 +17,7 @@ export function findRandomWords(text: string): readonly Span[] {
   const spans: Span[] = [];
   for (const { 0: word, index } of rest.matchAll(longWord)) {
     const isPublic =
-      /^sha\d+-/.test(word) || publicLead.test(rest.slice(Math.max(0, index - 30), index));
+      publicWord.test(word) || publicLead.test(rest.slice(Math.max(0, index - 30), index));
     if (!isPublic && looksRandom(word)) spans.push({ from: index, to: index + word.length });
   }
   return spans;

@@ -22,6 +22,11 @@ export function hasMask(text: string): boolean {
   return /\[(?:secret(?: \w+)?|masked)\]|\u2022{3}/.test(text);
 }
 
+/** Returns the pattern with the flags that `locateGroups` needs. */
+export function compileForm(form: string | RegExp): RegExp {
+  return new RegExp(form, typeof form === 'string' ? 'dg' : `${form.flags}dg`);
+}
+
 /** Returns the place of the first group of each match. The pattern needs the flags `d` and `g`. */
 export function locateGroups(pattern: RegExp, text: string): readonly Span[] {
   // Most texts have no match, and `matchAll` would copy the pattern for each of them.

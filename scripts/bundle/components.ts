@@ -42,6 +42,9 @@ const compiledInto: Readonly<Record<string, readonly Omit<Component, 'text'>[]>>
   ],
 };
 
+/** This file of ours is converted from the rules of gitleaks, whose license is in `licenses/` too. */
+const gitleaksRules = 'runner/mask/gitleaks-rules.json';
+
 /** Packages that are published as one minified file, with their dependencies inside. */
 const minified = ['glob'];
 
@@ -63,9 +66,23 @@ export function findComponents(root: string, metafiles: readonly Metafile[]): re
     const inside = `${own.name} ${own.version}`;
     return [own, ...findEmbedded(root, folder, files).map((part) => ({ ...part, inside }))];
   });
+  if (paths.has(gitleaksRules)) found.push(describeGitleaks(root));
   return [...new Map(found.map((one) => [one.purl, one])).values()].sort((a, b) =>
     `${a.name} ${a.version}` < `${b.name} ${b.version}` ? -1 : 1,
   );
+}
+
+function describeGitleaks(root: string): Component {
+  const { version, license }: { version: string; license: string } = JSON.parse(
+    readFileSync(join(root, gitleaksRules), 'utf8'),
+  );
+  const purl = `pkg:github/gitleaks/gitleaks@v${version}`;
+  return addLicenseText(root, { name: 'gitleaks', version, license, purl });
+}
+
+function addLicenseText(root: string, part: Omit<Component, 'text'>): Component {
+  const text = readFileSync(join(root, `scripts/bundle/licenses/${part.name}.txt`), 'utf8');
+  return { ...part, text: text.trim() };
 }
 
 /** What esbuild cannot see, because the package was built with it. */
@@ -75,10 +92,7 @@ function findEmbedded(
   files: readonly string[],
 ): readonly Component[] {
   const { name } = readManifest(folder);
-  const compiled = (compiledInto[name] ?? []).map((part) => ({
-    ...part,
-    text: readFileSync(join(root, `scripts/bundle/licenses/${part.name}.txt`), 'utf8').trim(),
-  }));
+  const compiled = (compiledInto[name] ?? []).map((part) => addLicenseText(root, part));
   const copied = files
     .filter(existsSync)
     .flatMap((file) => [...readFileSync(file, 'utf8').matchAll(copiedModule)])

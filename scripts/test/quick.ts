@@ -9,6 +9,7 @@ export const slowUnitTests = [
   'test/cluster/replication/{simulation,simulation-moves}.test.ts',
   'test/cluster/swim/simulation-{anything,faults}.test.ts',
   'test/ops/load/{open-loop,write-once}.test.ts',
+  'test/promises/secrets/false-alarms.test.ts',
   'test/repo/{corrections,needs,openapi,package,rooms}.test.ts',
   'test/runner/cli/commands/update/properties.test.ts',
   'test/runner/judge/{jq,properties}.test.ts',

@@ -174,6 +174,6 @@ test('each component of the CycloneDX list has its license text, those inside ot
     'oniguruma',
   ]);
   expect(components.map(({ name }) => name)).toEqual(
-    expect.arrayContaining(['zod', 'jq', 'ajv', 'minimatch']),
+    expect.arrayContaining(['zod', 'jq', 'ajv', 'minimatch', 'gitleaks']),
   );
 });

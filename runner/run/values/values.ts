@@ -193,7 +193,7 @@ export class RunValues {
       for (const value of secretValues(captured)) this.masker.add('', value);
     }
     for (const bytes of [observation.stdout, observation.stderr])
-      this.masker.learnForms(decode(bytes));
+      this.masker.learnForms(decode(bytes), step.code);
     // The reason of an attempt is shown at once, but the shell can only be asked after the last one.
     const isRepeated = step.eventually !== undefined || step.stays !== undefined;
     const isEarly = isRepeated && this.maySetSecret(step);

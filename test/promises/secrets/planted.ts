@@ -22,6 +22,7 @@ const printedForms = {
   address: 'postgres://app:#@db/shop',
   header: 'Authorization: Bearer #',
   json: '{"client_secret": "#"}',
+  column: ' name | password\n------+----------\n app  | #\n(1 row)',
   'private key': '-----BEGIN PRIVATE KEY-----\n#\n-----END PRIVATE KEY-----',
 };
 

@@ -1,5 +1,7 @@
 // Without a list of secrets, a value is masked for the name before it or for its form.
 import { expect, test } from 'vitest';
+import gitleaks from '../../../runner/mask/gitleaks-rules.json' with { type: 'json' };
+import { Masker } from '../../../runner/mask/masker.ts';
 import { maskForms } from '../../../runner/mask/secrets.ts';
 
 const secrets = [
@@ -86,6 +88,38 @@ const secrets = [
   ['Expected `ok`, found `DB_PASSWORD=#`', 'swordfish'],
   ['\x1b[01;31mPASSWORD\x1b[m\x1b[K=#', 'swordfish'],
   ['app:#:19000:0:99999:7:::', '$6$saltsalt$madeup43madeup43madeup43'],
+  ['DATABASE_URL=postgres://app:#@db/shop', 'Made4/UpPw1'],
+  ['VAULT_SECRET_ID=#', '20d652a5-9a23-4956-864c-2c6263893b61'],
+  ['SecretID:     #', '20d652a5-9a23-4956-864c-2c6263893b61'],
+  ['secret_id    #', '20d652a5-9a23-4956-864c-2c6263893b61'],
+  ['JWT_SECRET=#', 'correct-horse-battery'],
+  ['SECRET=#', 'swordfish'],
+  ['cannot renew token: #', 'madeup43madeup'],
+  ['failed to set password: #', 'swordfish'],
+  ['cannot connect with token: #', 'swordfish'],
+] as const;
+
+/** A browser does not load the rules for these. */
+const furtherSecrets = [
+  ['user default on ># ~* +@all', 'swordfish'],
+  ['redis-cli ACL SETUSER app on ~* ">#"', 'swordfish'],
+  ['1) "requirepass"\n2) "#"', 'two words'],
+  ['requirepass\n#', 'swordfish'],
+  ['rocommunity # 10.0.0.0/8', 'swordfish'],
+  ['rabbitmqctl -n a@db change_password app #', 'swordfish'],
+  ['"Type": "SecureString",\n  "Value": "#",', 'swordfish'],
+  ['Type: SecureString\n  Value: #', 'swordfish'],
+  ['/shop/db\tSecureString\t#\t3', 'swordfish'],
+  ['"app" "md5#"', 'ab12'.repeat(8)],
+  ['app *#', 'AB12'.repeat(10)],
+  ['open #', `glcbt-64_${'madeup43'.repeat(2)}made`],
+  ['open (#)', `gloas-${'madeup43'.repeat(8)}`],
+  ['open #,', `GR1348941${'madeup43'.repeat(2)}made`],
+  ['open #,', `dapi${'ab12'.repeat(8)}`],
+  ['open #', `LTAI${'Madeup43'.repeat(2)}made`],
+  ['+----+----+\n| user | Password |\n+----+----+\n| app | # |\n+----+----+', 'swordfish'],
+  ['user\tpassword\napp\t#\n', 'swordfish'],
+  ['TOKEN                     TTL\n#   23h\n', 'abcdef.0123456789abcdef'],
 ] as const;
 
 test.each(secrets)('in %j, only %j is masked, every time', (line, secret) => {
@@ -93,6 +127,20 @@ test.each(secrets)('in %j, only %j is masked, every time', (line, secret) => {
   const masked = text.replaceAll('#', '[masked]');
   expect(maskForms(text.replaceAll('#', secret))).toBe(masked);
   expect(maskForms(masked)).toBe(masked);
+});
+
+const masker = new Masker();
+
+test.each([...secrets, ...furtherSecrets])('in %j, the runner masks only %j', (line, secret) => {
+  const text = `${line}\n${line}`;
+  const masked = text.replaceAll('#', '[masked]');
+  expect(masker.mask(text.replaceAll('#', secret))).toBe(masked);
+  expect(masker.mask(masked)).toBe(masked);
+});
+
+test('each rule of gitleaks is a valid pattern', () => {
+  for (const { pattern, exceptions } of gitleaks.rules)
+    for (const source of [pattern, ...exceptions]) expect('').not.toMatch(new RegExp(source));
 });
 
 test.each([
@@ -163,8 +211,28 @@ test.each([
   'token: <TOKEN secret>',
   'DB_PASSWORD=\nDB_HOST=db',
   'DB_PASSWORD=[secret DB_PASSWORD]',
+  'error reading secret: Forbidden',
+  'error reading secret: AccessDeniedException: the role may not read it',
+  'failed to fetch the oauth token: Post "https://login.example/token": EOF',
+  'could not read password: NoSuchKeyError',
+  'app.log:5123:ERROR:root:disk is full',
+  'app.log.1:5432:notice:worker:disk is full',
+  'syslog:12345:WARNING:root:retrying...',
+  'SECRET=ingress-tls-prod',
+  'existingSecret: redis',
+  'Not checked: when secret:engram-tls was written',
+  'aws secretsmanager get-secret-value --secret-id prod/shop2',
+  'secret_id_accessor    20d652a5-9a23-4956-864c-2c6263893b61',
+  'missing Xq3dPz-9fKe-Lm2N-aB7c-Qw4R-tY6u-Zx8VbN',
+  'http://registry.example:5000/@shop/app docker://shop:v1@sha256:ab12',
+  'at s.getConnectionPoolForHost (pool.js:12)',
+  'sourcegraph at 4094aace65176afb222d446db8d87056bf1554a4',
+  '1) "requirepass"\n2) ""',
+  'NAME   READY   SECRET       AGE\nshop   True    shop-tls-2   12d',
+  'NAME        PASS   FAIL\nbackup_v2   all    none',
+  'password\t\tinclude\t\tsu\nsession\t\tinclude\t\tsu',
 ])('%j is not masked', (text) => {
-  expect(maskForms(text)).toBe(text);
+  expect([maskForms(text), masker.mask(text)]).toEqual([text, text]);
 });
 
 test.each([
@@ -184,3 +252,13 @@ test.each([
   maskForms(piece.repeat(1e6 / piece.length));
   expect(performance.now() - started).toBeLessThan(10_000);
 });
+
+// Work for each pair of cells or words would take these past any deadline.
+test.each(['user a on ', 'xoxb-1', 'token|', 'name|token\n', 'TOKEN  ', '--'])(
+  'a long run of %j does not keep the runner from masking what follows',
+  { tags: ['stress'] },
+  (piece) => {
+    const text = `${piece.repeat(300_000 / piece.length)}\n\npassword=hunter2`;
+    expect(masker.mask(text).endsWith('password=[masked]')).toBe(true);
+  },
+);

@@ -1,5 +1,5 @@
 // Differences between templates and between files, without secrets. Pure functions.
-import { isSecretName, listChangedLines, secretMarker } from '../../../../host/index.ts';
+import { listChangedLines, mayNameSecret, secretMarker } from '../../../../host/index.ts';
 
 type Field = { readonly path: readonly string[]; readonly value: string };
 
@@ -53,7 +53,7 @@ function showField({ path, value }: Field): string {
 /** `isOwn`: a setting of the node, whose name tells whether it is secret. Those of other programs may not. */
 function showValue(name: string, value: string, isOwn: boolean): string {
   if (value === '' || filePath.test(value)) return value;
-  return !isSecretName(name) && (isOwn || plainValue.test(value)) ? value : secretMarker;
+  return !mayNameSecret(name) && (isOwn || plainValue.test(value)) ? value : secretMarker;
 }
 
 export function compareFiles(
