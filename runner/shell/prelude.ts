@@ -7,8 +7,10 @@ import { quoteForBash } from './quote.ts';
 import { defineChecks } from './watch/checks.ts';
 import { countStep } from './watch/failure-log.ts';
 
-// bash sizes its read buffer by the initial size of the file, up to 8 KiB, so the first line is padded to that size.
-const padding = '#'.repeat(8192);
+/** Ends a script's first line. Bash sizes its read buffer by the initial size of the file, up to 8 KiB. */
+export function padFirstLine(commands: readonly string[]): string {
+  return `${`${commands.join('; ')} `.padEnd(8192, '#')}\n`;
+}
 
 export interface PreludeNames {
   /** Folder of this shell, for its three named pipes. */
@@ -47,7 +49,7 @@ export function preludeLine(names: PreludeNames): string {
   const error = quoteForBash(`${names.folder}/e`);
   const gate = quoteForBash(`${names.folder}/g`);
   const mark = `\\036${names.nonce}`;
-  return [
+  return padFirstLine([
     refuseOldBash,
     `[[ -d ${quoteForBash(names.folder)} ]] || builtin exit ${elsewhereCode}`,
     'exec 23>&3 26<&3 3<&-',
@@ -66,8 +68,8 @@ export function preludeLine(names: PreludeNames): string {
     '__rb_g() { builtin read -r -n1 -u20 __rb_x || builtin exit; }',
     defineChecks(mark),
     '__rb_g',
-    `exec 24>&- 27>&- ${padding}\n`,
-  ].join('; ');
+    'exec 24>&- 27>&-',
+  ]);
 }
 
 /** One step. `\builtin` bypasses aliases and functions with the names of builtins. */

@@ -10,7 +10,7 @@
 // Descriptors of the agent: 24 and 25 those two pipes, 23 and 27 the script, 28 the gate, 29 the lifeline.
 
 import { duringGrace, endWithoutAgent, lastingRequests, sortMembers } from './lasting-processes.ts';
-import { markByte, provideUser, refuseOldBash } from './prelude.ts';
+import { markByte, padFirstLine, provideUser, refuseOldBash } from './prelude.ts';
 import { quoteForBash } from './quote.ts';
 import { agentFolder } from './run-folder.ts';
 import { defineChecks } from './watch/checks.ts';
@@ -101,7 +101,7 @@ export const againRequest = '__rb_s a\n';
 export const killRequest = '__rb_k\n';
 
 function pageShellPrelude(mark: string, runId: string, isLive: boolean): string {
-  return [
+  return padFirstLine([
     'exec 20<"$__rb_d/g" 21>"$__rb_d/o" 22>"$__rb_d/e" 26<"$__rb_d/l"',
     'exec >/dev/null 2>&1',
     // Kills the group if the agent dies. Forked twice, so that `wait`, `jobs` and `$!` in a step do not see it.
@@ -116,9 +116,8 @@ function pageShellPrelude(mark: string, runId: string, isLive: boolean): string 
     '__rb_g() { builtin read -r -n1 -u20 __rb_x || builtin exit; }',
     defineChecks(mark),
     `builtin printf '${mark} R\\n' >&22; builtin printf '${mark} R %s\\n' "$BASH_VERSION" >&21`,
-    // bash sizes its read buffer by the initial size of the file.
-    `__rb_g ${'#'.repeat(8192)}\n`,
-  ].join('; ');
+    '__rb_g',
+  ]);
 }
 
 /** The beginning of every marker. */

@@ -32,7 +32,12 @@ const compiledInto: Readonly<Record<string, readonly Omit<Component, 'text'>[]>>
     { name: 'oniguruma', license: 'BSD-2-Clause', purl: 'pkg:github/kkos/oniguruma' },
   ],
   'libpg-query': [
-    { name: 'libpg_query', license: 'BSD-3-Clause', purl: 'pkg:github/pganalyze/libpg_query' },
+    {
+      name: 'libpg_query',
+      version: '18-constructive',
+      license: 'BSD-3-Clause',
+      purl: 'pkg:github/pganalyze/libpg_query',
+    },
     {
       name: 'postgresql',
       version: '18.6',

@@ -247,7 +247,9 @@ export function defineChecks(mark: string): string {
     evalChecks,
     jobChecks,
   ];
-  return `builtin eval ${quoteForBash([...parts, steps].join('\n'))}`;
+  // The text goes into each shell's script file, which a nearly full disk must still hold.
+  const code = [...parts, steps].join('\n').replaceAll(/^\s*(?:#.*\n\s*)*/gm, '');
+  return `builtin eval ${quoteForBash(code)}`;
 }
 
 export interface WatchedCode {
