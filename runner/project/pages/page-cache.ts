@@ -1,6 +1,7 @@
 // Caches what has been computed from the text of a page. Most pages do not change between runs, and loading the Markdown
 // parser costs more than everything else before the first step.
 import {
+  existsSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -79,7 +80,8 @@ class FolderCache<Value> implements PageCache<Value> {
       writeFileSync(draft, JSON.stringify(kept), { mode: 0o600 });
       renameSync(draft, file);
     } catch {
-      rmSync(draft, { force: true });
+      // In a folder that cannot be entered, `rmSync` would throw too.
+      if (existsSync(draft)) rmSync(draft, { force: true });
     }
   }
 

@@ -1,5 +1,5 @@
 // The packed runner keeps parsed pages between runs, which must not change a result.
-import { readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
@@ -30,6 +30,14 @@ test('parsed pages are never shared with another build', async () => {
   });
   await run(target);
   expect(readdirSync(join(cwd, 'pages/runbook'))).toHaveLength(2);
+});
+
+test('a cache folder that cannot be entered is done without', async () => {
+  const cwd = await scratchFolder({ 'page.md': runbookPage(counting(1)) });
+  // Even root cannot enter a link that leads to itself.
+  symlinkSync('cache', join(cwd, 'cache'));
+  const ran = await runCli(cwd, ['run', 'page.md'], { XDG_CACHE_HOME: join(cwd, 'cache') });
+  expect(ran).toMatchObject({ exitCode: 0 });
 });
 
 test(
