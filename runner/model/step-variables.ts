@@ -10,12 +10,13 @@ export function assignedNames(code: string): readonly string[] {
   return [...new Set([...code.matchAll(assignment)].flatMap(([, name]) => name ?? []))];
 }
 
-/** For example `read -r OLD < limit`, `printf -v OLD %s 1` or `for OLD in *`. */
-const otherAssignment = /\b(?:read|mapfile|readarray|printf -v|for)\s[^;&|<\n]*/g;
+/** For example `read -r OLD < limit`, `printf -v OLD %s 1`, `declare -A OLD` or `for OLD in *`. */
+const otherAssignment = /\b(?:read|mapfile|readarray|printf -v|declare|typeset|for)\s[^;&|<\n]*/g;
 
-/** Also the variables that a builtin or a loop sets. */
+/** Also the variables that a builtin or a loop sets, and arrays that get an item, as in `OLD[$file]=…`. */
 export function mayAssign(code: string, name: string): boolean {
   if (assignedNames(code).includes(name)) return true;
+  if (new RegExp(`(?:^|[\\s;&|(])${name}\\[.*\\]\\+?=`).test(code)) return true;
   return (code.match(otherAssignment) ?? []).some((text) => text.split(/\s+/).includes(name));
 }
 

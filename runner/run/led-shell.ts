@@ -3,6 +3,7 @@
 
 import type { PlannedPhase } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
+import { decodeArray } from '../model/shell-array.ts';
 import type { ShellParts } from '../model/shell-parts.ts';
 import { assignedNames } from '../model/step-variables.ts';
 import type { Bindings } from '../plan/walk/state.ts';
@@ -39,6 +40,8 @@ export class LedShell {
   #isInspected = false;
   #isCurrent = false;
   #keptLoss: ShellLoss | undefined;
+  /** The last answer about each variable that was no string, for when the shell is gone. */
+  readonly #arrays = new Map<string, string | null>();
 
   private constructor(of: LedShellOf, session: Session | NoShell) {
     this.#of = of;
@@ -84,16 +87,22 @@ export class LedShell {
   readonly read = async (names: readonly string[]): Promise<Bindings> => {
     const session = this.#session;
     const last = this.#known?.last;
-    const arrays = names.filter((name) => /^declare -\w*a/.test(last?.variables.get(name) ?? ''));
-    const known = names.map((name) => [
-      name,
-      (name === 'PWD' ? last?.directory : last?.values.get(name)) ?? null,
-    ]);
-    return {
-      ...Object.fromEntries(known),
-      ...(!(session instanceof NoShell) && (await readBindings(arrays, session))),
+    const isString = (name: string): boolean =>
+      /^declare -[^aAn ]+ /.test(last?.variables.get(name) ?? '') &&
+      decodeArray(last?.values.get(name) ?? '') === undefined;
+    // The state has an array only as one text, and an empty one may be missing in it.
+    const others = names.filter((name) => name !== 'PWD' && !isString(name));
+    const answers = session instanceof NoShell ? undefined : await readBindings(others, session);
+    for (const [name, value] of Object.entries(answers ?? {})) this.#arrays.set(name, value);
+    const find = (name: string): string | null | undefined => {
+      if (name === 'PWD') return last?.directory;
+      const isAnswered = others.includes(name) && this.#arrays.has(name);
+      return isAnswered ? this.#arrays.get(name) : last?.values.get(name);
     };
+    return Object.fromEntries(names.map((name) => [name, find(name) ?? null]));
   };
+
+  readonly isOwn = (name: string): boolean => this.#own().variables.includes(name);
 
   readonly listExported = (): readonly string[] => {
     const last = this.#known?.last;

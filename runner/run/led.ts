@@ -11,7 +11,8 @@ import type { RanStep, RunStepOptions, StepController, StepTurn } from './step-c
 import type { StepVisit } from './visit.ts';
 import { walk } from './walk.ts';
 
-interface LedSteps extends Pick<StepTurn, 'inspect' | 'masker' | 'read' | 'listExported'> {
+interface LedSteps
+  extends Pick<StepTurn, 'inspect' | 'masker' | 'read' | 'listExported' | 'isOwn'> {
   readonly bind: (bindings: Bindings) => Promise<void>;
   readonly run: (visit: StepVisit, options: RunStepOptions) => Promise<RanStep>;
   /** Returns the report of a step that does not run. */
@@ -46,6 +47,7 @@ export async function runControlled(
             masker: steps.masker,
             read: steps.read,
             listExported: steps.listExported,
+            isOwn: steps.isOwn,
             run,
           })
         : undefined;

@@ -29,7 +29,8 @@ export async function executeRecorded(
   watched.set(session, shell);
   await shell.refresh();
   const execute = () => run.executeVisit(visit, session, { ...limits, keepsOutput: true });
-  const turn = { ...visit, read: shell.read, listExported: shell.listExported };
+  const { read, listExported, isOwn } = shell;
+  const turn = { ...visit, read, listExported, isOwn };
   const ran = await recorder.run(turn, () => shell.run(visit.step, {}, execute));
   return keepsOutput ? ran : { ...ran, report: omitOutput(visit.step, ran.report) };
 }

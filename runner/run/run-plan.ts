@@ -1,5 +1,6 @@
 // Executes the plan of one runbook: fixture setup, steps, teardown, fixture teardown, and cleanup.
 
+import { isHostTrouble, isUserError } from '../errors.ts';
 import { judgeFirstScreen } from '../judge/scenario/first-screen.ts';
 import { maskPlan, maskRunbookReport, maskValues } from '../mask/mask-report.ts';
 import { isTeardown, ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
@@ -71,13 +72,7 @@ class RunbookRun {
     const startedAt = timestamp();
     const start = performance.now();
     context.emit({ kind: 'runbook-started', plan: maskPlan(plan, values.masker) });
-    const lastOfPage = plan.phases.findLast(({ kind }) => ownerOf(kind) === 'page');
-    const lastToJudge = plan.phases.findLast((phase) => phase === lastOfPage || !isTeardown(phase));
-    for (const phase of plan.phases) {
-      await forEachUse(this.#state, phase, (use) => this.#runPhase(use));
-      if (phase === lastOfPage) await concludeAudit(this.#state);
-      if (phase === lastToJudge) reportLeaks(this.#state);
-    }
+    await this.#runPhases();
     await this.close();
     const notes = isKept(this.#folder.path)
       ? []
@@ -118,6 +113,35 @@ class RunbookRun {
   /** Ends all open shells. */
   async close(): Promise<void> {
     await this.#state.sessions.closeAll();
+  }
+
+  async #runPhases(): Promise<void> {
+    const { phases } = this.#state.plan;
+    const lastOfPage = phases.findLast(({ kind }) => ownerOf(kind) === 'page');
+    const lastToJudge = phases.findLast((phase) => phase === lastOfPage || !isTeardown(phase));
+    for (const [index, phase] of phases.entries()) {
+      try {
+        await forEachUse(this.#state, phase, (use) => this.#runPhase(use));
+      } catch (error) {
+        if (isHostTrouble(error) || isUserError(error))
+          await this.#tearDownAfter(error, phases.slice(index + 1));
+        throw error;
+      }
+      if (phase === lastOfPage) await concludeAudit(this.#state);
+      if (phase === lastToJudge) reportLeaks(this.#state);
+    }
+  }
+
+  /** A full disk or a colleague's lock ends the run, but what it has set up is still taken down. */
+  async #tearDownAfter(trouble: Error, phases: readonly PlannedPhase[]): Promise<void> {
+    for (const phase of phases.filter(isTeardown)) {
+      try {
+        await forEachUse(this.#state, phase, (use) => this.#runPhase(use));
+      } catch (error) {
+        if (!isHostTrouble(error) && !isUserError(error)) throw error;
+        trouble.message += `. The Teardown of \`${phase.file}\` has not finished`;
+      }
+    }
   }
 
   async #runPhase(phase: PlannedPhase): Promise<void> {
@@ -297,6 +321,7 @@ class RunbookRun {
       masker: values.masker,
       read: shell.read,
       listExported: shell.listExported,
+      isOwn: shell.isOwn,
       bind: shell.bind,
     });
     await shell.close();

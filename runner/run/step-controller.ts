@@ -73,6 +73,8 @@ export interface StepTurn extends StepVisit {
   readonly read: (names: readonly string[]) => Promise<Bindings>;
   /** The exported variables that have been set since the shell began, by whatever means. */
   readonly listExported: () => readonly string[];
+  /** Whether the variable has been set since the shell began, and so is none of its environment. */
+  readonly isOwn: (name: string) => boolean;
   /** Masks all secrets that the run knows so far. */
   readonly masker: Masker;
   /** Runs the step. May be called several times to retry, or not at all. For a step by hand it says that it is done. */
@@ -99,7 +101,7 @@ export type StepDecision =
 
 export type StepController = (turn: StepTurn) => Promise<StepDecision>;
 
-export type RecordedTurn = StepVisit & Pick<StepTurn, 'read' | 'listExported'>;
+export type RecordedTurn = StepVisit & Pick<StepTurn, 'read' | 'listExported' | 'isOwn'>;
 
 /** Why and how a run goes on after a step that has not run, or has not passed. */
 export interface Passing extends Omit<Extract<StepDecision, { kind: 'go-on' }>, 'kind'> {
@@ -112,5 +114,7 @@ export interface Recorder {
     turn: RecordedTurn,
     execute: () => Promise<Ran>,
   ) => Promise<Ran>;
+  /** Resolves to the reason why a run that nobody leads must leave the step to a person, if there is one. */
+  readonly findObjection: (visit: StepVisit) => Promise<string | undefined>;
   readonly pass: (visit: StepVisit, passing: Passing) => void;
 }

@@ -139,14 +139,14 @@ async function take(
   const askedAt = performance.now();
   const refusal =
     phase.kind === 'steps'
-      ? await run.context.gate?.({
+      ? ((await run.context.gate?.({
           ...visit,
           plan: run.plan,
           values,
           replaced: [...replaced.keys()],
           read,
           masker,
-        })
+        })) ?? (await run.context.recorder?.findObjection(visit)))
       : undefined;
   if (limit) limit.endsAt += performance.now() - askedAt;
   if (step.isByHand) return takeByHand(run, visit, session);

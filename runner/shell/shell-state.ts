@@ -2,6 +2,7 @@
 import type { ShellParts } from '../model/shell-parts.ts';
 import { randomWord } from '../system/random-word.ts';
 import { quoteForBash } from './quote.ts';
+import { decodeBytes } from './raw-bytes.ts';
 import type { Session } from './session.ts';
 
 export interface ShellState {
@@ -28,7 +29,7 @@ export async function readState(session: Session): Promise<ShellState | undefine
   const mark = `@${randomWord()}@`;
   const output = await runQuietly(printText(mark), session);
   // Background jobs may have printed before and after it.
-  const [directory, ...fields] = output?.split(mark).slice(1, -1) ?? [];
+  const [directory, ...fields] = output?.split(mark).slice(1, -1).map(decodeBytes) ?? [];
   if (directory === undefined || fields.pop() !== 'end') return undefined;
   const state = { directory, values: new Map(), variables: new Map(), functions: new Map() };
   for (let at = 0; at + 3 < fields.length; at += 4) {
@@ -78,12 +79,13 @@ export async function restoreParts(
   await runQuietly(code.join('; '), session);
 }
 
+/** Resolves to the output with one character for each byte, so that each of its fields can go to `decodeBytes`. */
 export async function runQuietly(code: string, session: Session): Promise<string | undefined> {
   if (session.isLost) return undefined;
   const endingAtLimit = { kind: 'deadline', limit: 'attempt', limitMs } as const;
   const attempt = { code, line: 1, mode: 'once', limitMs, endingAtLimit } as const;
   const { ending, stdout } = await session.run(attempt);
-  return ending.kind === 'completed' ? Buffer.from(stdout).toString() : undefined;
+  return ending.kind === 'completed' ? Buffer.from(stdout).toString('latin1') : undefined;
 }
 
 /** The directory, then four fields for each part: kind, name, value, definition. Leaves `$?` as the step has left it. */

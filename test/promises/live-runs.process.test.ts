@@ -13,6 +13,8 @@ import { cliEnvironment, main, node, page, runCli, startCli } from '../runner/cl
 import { inFolder } from '../runner/consent/person.ts';
 import { table } from '../runner/plan/walk/walk-pages.ts';
 import { patience, startChat } from '../support/chat.ts';
+import { needsPrograms } from '../support/needs.ts';
+import { scratchFolder } from '../support/scratch.ts';
 import { startSshServer } from '../support/ssh-server.ts';
 
 const pause = effect('pause') + fence('bash undo', 'echo resume >>effects');
@@ -221,6 +223,78 @@ test('the lock is on the host that the target names, so it holds for another che
   expect((await other.runbook('run a.md --target here')).exitCode).toBe(0);
 });
 
+test('two pages that lead to one remedy do not run it at the same time', async () => {
+  const leading =
+    fence('bash name=ask risk=read-only', 'test -e go || echo down') +
+    table('`down` | [Fix](fix.md)', 'nothing | Done');
+  const { folder, runbook } = await livePage(leading, '', {
+    'b.md': page(leading),
+    'fix.md': page(pause + waiting),
+  });
+  await holdPage(folder);
+  expect(await runbook('run b.md --target here')).toMatchObject({
+    exitCode: 4,
+    effects: ['pause'],
+    stdout: expect.stringContaining('`fix.md` is locked on `here` by first-operator'),
+  });
+  expect(await guide(folder, ['b.md', '--target', 'here'])).toContain('`fix.md` is locked');
+});
+
+test(
+  'clones of one project lock each other, and unrelated projects do not',
+  needsPrograms('git'),
+  async () => {
+    const shared = await scratchFolder();
+    const targets = { here: { policy: 'open', env: { RUNBOOK_LOCKS: join(shared, 'locks') } } };
+    const git = execa({ env: { ...cliEnvironment, HOME: shared }, extendEnv: false });
+    const createProject = async (message?: string) => {
+      const { folder } = await livePage(pause + waiting, '', {
+        'runbook.config.mjs': config({ targets }),
+      });
+      if (message === undefined) return folder;
+      await git`git -C ${folder} init`;
+      await git`git -C ${folder} add .`;
+      await git`git -C ${folder} -c user.name=A -c user.email=a@example.invalid commit -m ${message}`;
+      return folder;
+    };
+    const run = async (folder: string, title: string) => {
+      writeFileSync(join(folder, 'a.md'), page(pause).replace('Rotate the keys', title));
+      return (await runCli(folder, ['run', 'a.md', '--target', 'here'])).exitCode;
+    };
+    const first = await createProject('Add a page');
+    await git`git clone ${first} ${shared}/whole`;
+    await git`git clone --depth 1 file://${first} ${shared}/shallow`;
+    await holdPage(first);
+    expect({
+      clone: await run(join(shared, 'whole'), 'An edited title'),
+      shallowClone: await run(join(shared, 'shallow'), 'Rotate the keys'),
+      otherRepository: await run(await createProject('Begin'), 'Rotate the keys'),
+      otherFolder: await run(await createProject(), 'Something else'),
+    }).toEqual({ clone: 3, shallowClone: 3, otherRepository: 0, otherFolder: 0 });
+  },
+);
+
+test('a change that has failed is not repeated unasked, except on another host or after its undo', async () => {
+  const drain =
+    fence('bash name=drain risk=mutating', 'echo "$HOST" >>effects && test -e ready') +
+    fence('bash undo', 'echo "undo $HOST" >>effects');
+  const { folder, runbook, effects } = await livePage(
+    drain,
+    '  parameters:\n    HOST: { description: The host., example: a }\n',
+  );
+  const run = (host: string) => runbook(`run a.md --target here --param HOST=${host}`);
+  await run('a');
+  writeFileSync(join(folder, 'ready'), '');
+  expect(await run('a')).toMatchObject({
+    exitCode: 4,
+    stderr: expect.stringContaining(`--resume --journal ${journalPath(folder)}`),
+  });
+  await run('b');
+  await guide(folder, ['a.md', '--target', 'here', '--undo', '--param', 'HOST=a']);
+  await run('a');
+  expect(effects()).toEqual(['a', 'b', 'undo a', 'a']);
+});
+
 test('a holder that falls silent loses the lock, and makes no further change once another has it', {
   tags: ['full'],
 }, async () => {
@@ -247,14 +321,18 @@ test('a chat that refuses holds up no step, and the operator is told', async () 
   expect([exitCode, stderr]).toEqual([0, expect.stringMatching(/start .*HTTP 500.*end .*404/s)]);
 });
 
-test('a run whose journal has no more room ends, and still says what is in effect', async () => {
-  const noisy = fence('bash risk=read-only', 'seq 2000').repeat(20);
-  const { folder, effects } = await livePage(pause + noisy + effect('promote'));
-  const command = ['--fsize=40000', node, main, 'run', 'a.md', '--target', 'here'];
+test('a run whose journal has no more room ends with its Teardown, and still says what is in effect', async () => {
+  const noisy = fence('bash risk=read-only', 'seq 2000; seq 2000 >&2').repeat(20);
+  const { folder, effects } = await livePage(
+    `${pause}${noisy}${effect('promote')}## Teardown\n\n${noisy}${effect('tidy')}`,
+  );
+  // The limit holds for the script of the shell too, which begins larger than the journal and grows more slowly.
+  const command = ['--fsize=150000', node, main, 'run', 'a.md', '--target', 'here'];
   const options = { cwd: folder, env: cliEnvironment, extendEnv: false, reject: false };
   const { exitCode, stderr } = await execa('prlimit', command, options);
   expect(stderr).toMatch(/1 change is in effect.*Cannot write the journal/s);
-  expect([exitCode, effects()]).toEqual([3, ['pause']]);
+  expect(stderr).toContain('had no room for the steps of Teardown');
+  expect([exitCode, effects()]).toEqual([3, ['pause', 'tidy']]);
   expect(await readPostMortem(folder)).toContain('- Changes in effect: `pause`\n');
 });
 

@@ -3,9 +3,9 @@
 import * as shlex from 'shlex';
 import { chooseClient } from '../../model/clients.ts';
 import type { Step } from '../../model/runbook.ts';
+import { decodeArray } from '../../model/shell-array.ts';
 import { describeClass } from '../../model/step-class.ts';
 import { safeLines } from '../../results/report/safe-lines.ts';
-import { readArray } from '../../shell/bindings.ts';
 import { composeCommand } from '../log/command.ts';
 import { describeDialect } from '../log/needs.ts';
 import { fillIn } from '../screens/briefing.ts';
@@ -107,8 +107,12 @@ function callClient(step: Step, values: Values, { plan }: Diagnosis): string {
 
 function listAssignments(values: Values): readonly string[] {
   return Object.entries(values).map(([name, value]) => {
-    const items = readArray(value);
-    return items ? `${name}=(${shlex.join(items)})` : `${name}=${shlex.quote(value)}`;
+    const array = decodeArray(value);
+    if (array === undefined) return `${name}=${shlex.quote(value)}`;
+    const { isAssociative, keys, items } = array;
+    if (!isAssociative) return `${name}=(${shlex.join(items)})`;
+    const pairs = keys.map((key, at) => `[${shlex.quote(key)}]=${shlex.quote(items[at] ?? '')}`);
+    return `declare -A ${name}=(${pairs.join(' ')})`;
   });
 }
 

@@ -1,9 +1,9 @@
 // Decides which values a message gives for the next step, and which the reader has to supply.
 
 import type { Step } from '../../model/runbook.ts';
+import { decodeArray } from '../../model/shell-array.ts';
 import { namesSetBy } from '../../model/step-variables.ts';
 import { listRequiredNames, usedNames } from '../../model/used-names.ts';
-import { readArray } from '../../shell/bindings.ts';
 import { type Diagnosis, type Values, withoutSecrets } from './diagnosis.ts';
 
 export interface StepValues {
@@ -68,7 +68,9 @@ function pickShownValues(
   for (const name of names) {
     const value = Object.hasOwn(next.shell, name) ? next.shell[name] : known[name];
     if (value === undefined || value === null) continue;
-    const isPrinted = (readArray(value) ?? [value]).every((item) => printed.includes(item));
+    const isPrinted = (decodeArray(value)?.items ?? [value]).every((item) =>
+      printed.includes(item),
+    );
     if (isPrinted || value === next.values[name]) shown.push([name, value]);
   }
   return Object.fromEntries(shown);

@@ -17,20 +17,32 @@ import { Replay } from '../log/replay.ts';
 import { shareIncident } from '../log/share.ts';
 import { listChangesInEffect, listUndoneSteps, nameChange } from './journal/changes.ts';
 import type { StoredJournal } from './journal/file.ts';
+import { keptDays, type PrivateValues } from './journal/private-values.ts';
 import { restoreChanges } from './journal/restore-changes.ts';
+import { createRecall } from './journal/undo-values.ts';
 import type { LiveRequest } from './live-request.ts';
 import { stepsToUndo } from './rollback.ts';
 import { describeLackOfUndo } from './undo-notes.ts';
+
+interface Leftovers {
+  readonly privateValues: PrivateValues;
+  /** The earlier run that has kept this one from a change. */
+  readonly halfDone: StoredJournal | undefined;
+}
 
 /** Returns paragraphs of lines, with an empty line above each. A line that begins with spaces must not be wrapped. */
 export async function describeAftermath(
   request: LiveRequest,
   journal: StoredJournal,
+  { privateValues, halfDone }: Leftovers,
 ): Promise<readonly string[]> {
   if (request.options.fixture) return [];
   const paragraphs = [
-    ...describeChanges(request, journal),
-    ...(await describeContinuation(request, journal)),
+    ...describeChanges(request, journal, privateValues),
+    ...describePrivateValues(journal, privateValues),
+    ...(halfDone
+      ? describeHalfDone(request, halfDone)
+      : await describeContinuation(request, journal)),
   ];
   return paragraphs.flatMap((lines) => ['', ...lines.map(safeLine)]);
 }
@@ -40,26 +52,52 @@ const overtaken =
 
 type Paragraphs = readonly (readonly string[])[];
 
-function describeChanges(request: LiveRequest, journal: StoredJournal): Paragraphs {
+function describeHalfDone(request: LiveRequest, earlier: StoredJournal): Paragraphs {
+  const steps = request.plan.phases.flatMap((phase) => phase.steps);
+  const mode = earlier.start.rollback ? '--resume --rollback' : '--resume';
+  return [['To continue the earlier run:'], [writeCommand(request, earlier, mode, steps)]];
+}
+
+function describePrivateValues(journal: StoredJournal, privateValues: PrivateValues): Paragraphs {
+  if (privateValues.list().length === 0) return [];
+  const saved = listChangesInEffect(journal).flatMap(({ change }) =>
+    Object.keys(change?.saved ?? {}),
+  );
+  const names = [...new Set(saved)].map((name) => `\`${name}\``).join(', ');
+  return [
+    [
+      `The journal withholds ${names}. For the undo, a file that only you can read has that: \`${privateValues.path}\`. It stays until the undo has passed or ${keptDays} days are over.`,
+    ],
+  ];
+}
+
+function describeChanges(
+  request: LiveRequest,
+  journal: StoredJournal,
+  privateValues: PrivateValues,
+): Paragraphs {
   const { plan, place, options } = request;
   const entries = listChangesInEffect(journal);
   if (entries.length === 0)
     return listUndoneSteps(journal).length > 0 ? [['No change is in effect any more.']] : [];
   const program = createPageProgram({ ...plan, undoneSteps: allSteps(plan.runbook) });
-  const changes = restoreChanges(plan, program, journal);
+  // The operator's own secrets are not lacking, because the undo asks for them.
+  const recall = createRecall(privateValues, () => '');
+  const changes = restoreChanges(plan, program, journal, recall);
   const steps = new Map(changes.map((change) => [change.at, program.findChange(change)]));
   const where = plan.target ? ` on \`${place}\`` : '';
   const list = [
     `${count(entries.length, 'change')} ${entries.length === 1 ? 'is' : 'are'} in effect${where}:`,
     ...entries.toReversed().map((entry) => {
-      const lack = options.rollback ? '' : describeLackOfUndo(steps.get(entry.change?.at ?? -1));
+      const { at = -1, lost } = changes.find((each) => each.at === entry.change?.at) ?? {};
+      const lack = options.rollback ? '' : describeLackOfUndo(steps.get(at), lost);
       return `• ${nameChange(entry)}${lack}`;
     }),
   ];
   if (options.rollback) return [list];
   const listUndos = (isOvertaken: boolean) =>
     changes
-      .filter(({ caveat }) => (caveat === 'overtaken') === isOvertaken)
+      .filter(({ caveat, lost }) => !lost && (caveat === 'overtaken') === isOvertaken)
       .flatMap(({ at }) => steps.get(at)?.undo ?? []);
   const rollback = options.undo ? [] : stepsToUndo(plan.runbook);
   const offer = (text: string, mode: string, needed: readonly Step[]): Paragraphs =>
@@ -92,7 +130,7 @@ async function describeContinuation(
 /** It names the journal, because a later run would be the newest one, and it allows what the policy would refuse. */
 function writeCommand(
   { plan, opened, options }: LiveRequest,
-  { path }: StoredJournal,
+  { path, start }: StoredJournal,
   mode: string,
   steps: readonly Step[],
 ): string {
@@ -100,7 +138,7 @@ function writeCommand(
   const isLocalByChoice = !target && opened.settings.config.defaultTarget !== undefined;
   const refused = target ? listRefusedClasses(steps, target) : [];
   const words = [
-    `runbook guide ${quoteWord(plan.runbook.file)}`,
+    `runbook guide ${quoteWord(start.file)}`,
     ...(target ? [`--target ${quoteWord(target.name)}`] : []),
     ...(isLocalByChoice ? ['--target local'] : []),
     mode,

@@ -1,27 +1,30 @@
 // A live run, whoever gives its orders. It locks the page on the target and keeps the journal, and at its end it says
 // which changes are in effect and how to take them back.
-import { relative, resolve } from 'node:path';
-import { isHostTrouble } from '../../errors.ts';
+import { isHostTrouble, isUserError } from '../../errors.ts';
 import type { Masker } from '../../mask/masker.ts';
 import { maskerOf } from '../../mask/plan-masker.ts';
+import { shortestSecret } from '../../model/parameter-value.ts';
 import { mayChange, type Plan } from '../../model/plan.ts';
 import type { Step } from '../../model/runbook.ts';
-import { classOf } from '../../model/step-class.ts';
+import { classOf, isChange } from '../../model/step-class.ts';
 import { environmentOf } from '../../project/runs/prepare-runs.ts';
 import { safeLine } from '../../results/report/safe-lines.ts';
 import { describeRefusal, findRefusedStep } from '../../run/consent.ts';
 import { listPageSteps } from '../../run/values/injection-guard.ts';
+import type { StepVisit } from '../../run/visit.ts';
 import type { EntryOf, Start, Witness } from '../log/entries.ts';
 import { describeAftermath } from './aftermath.ts';
 import { Announcer } from './announcer.ts';
 import { Briefer } from './briefer.ts';
+import { HalfDoneRuns } from './half-done.ts';
 import { listChangesInEffect, nameChange } from './journal/changes.ts';
 import { JournalWriter, newJournalPath, otherRunsOf } from './journal/file.ts';
 import type { Found } from './journal/find.ts';
+import { PrivateValues, removeExpiredValues } from './journal/private-values.ts';
 import { JournalRecorder } from './journal/recorder.ts';
 import { stepDigests } from './journal/step-digests.ts';
 import type { LiveRequest } from './live-request.ts';
-import { PageLock } from './page-lock.ts';
+import { findLockPrefix, RunLocks } from './run-locks.ts';
 import { Variables } from './variables.ts';
 import { witnessOf } from './witness.ts';
 
@@ -37,7 +40,9 @@ export class LiveRun {
   hasEnded = false;
   readonly #request: LiveRequest;
   readonly #announcer: Announcer | undefined;
-  readonly #lock: PageLock | undefined;
+  readonly #locks: RunLocks | undefined;
+  readonly #privateValues: PrivateValues;
+  readonly #halfDone: HalfDoneRuns;
 
   /** Throws a `UserError` if somebody else is running the page on the target. */
   static async begin(request: LiveRequest): Promise<LiveRun> {
@@ -45,12 +50,15 @@ export class LiveRun {
     const masker = maskerOf(plan, environmentOf(opened, io));
     const own = witnessOf(plan, io);
     const witness = lead === 'assistant' ? { ...own, who: `assistant of ${own.who}` } : own;
-    const lock = createLock(request, witness);
+    // A page that only reads needs no lock.
+    const locks =
+      plan.target && mayChangeAnything(plan) ? new RunLocks(request, witness) : undefined;
+    removeExpiredValues(io.env);
     try {
-      await lock?.hold();
-      return new LiveRun(request, openWriter(request, witness), lock, masker);
+      await locks?.hold(plan.runbook.file);
+      return new LiveRun(request, openWriter(request, witness), locks, masker);
     } catch (error) {
-      await lock?.release();
+      await locks?.release();
       if (error instanceof Error) error.message = masker.mask(error.message);
       throw error;
     }
@@ -59,12 +67,15 @@ export class LiveRun {
   private constructor(
     request: LiveRequest,
     journal: JournalWriter,
-    lock: PageLock | undefined,
+    locks: RunLocks | undefined,
     masker: Masker,
   ) {
     const { plan, lead, found, options, io } = request;
     this.#request = request;
-    this.#lock = lock;
+    this.#locks = locks;
+    this.#halfDone = new HalfDoneRuns(plan, journal, io.cwd);
+    this.#privateValues = new PrivateValues(journal.start, io.env);
+    if (found?.isUndone === false) learnSecrets(masker, this.#privateValues);
     this.journal = journal;
     this.steps = listOwnSteps(plan);
     const variables = new Variables(plan, journal, masker);
@@ -86,11 +97,29 @@ export class LiveRun {
       variables,
       briefer: this.briefer,
       isLed: lead !== 'nobody',
-      beforeChange: async (step) => {
-        await lock?.hold();
+      privateValues: options.fixture ? undefined : this.#privateValues,
+      env: { ...environmentOf(request.opened, io), ...plan.target?.env },
+      beforeChange: async ({ phase, step }) => {
+        await locks?.hold(phase.file);
         if (mayChange(step, plan)) this.#announcer?.announceStart(step);
       },
+      findObjection: (visit) => this.#findObjection(visit),
     });
+  }
+
+  /** The lock comes first, because the journal of a colleague who is still at work has no end either. */
+  async #findObjection(visit: StepVisit): Promise<string | undefined> {
+    const { phase, step, undoes } = visit;
+    if (classOf(step) === 'read-only' || step.isByHand) return undefined;
+    const { masker } = this.variables;
+    try {
+      if (phase.file !== this.#request.plan.runbook.file) await this.#locks?.hold(phase.file);
+    } catch (error) {
+      if (!isUserError(error)) throw error;
+      return masker.mask(`${error.message}; ${error.hint}`);
+    }
+    if (undoes !== undefined || !isChange(step)) return undefined;
+    return this.#halfDone.findObjection(visit, this.briefer.placeOf(visit).each ?? {});
   }
 
   /** Returns what the lead has to know before the first step, as sentences. */
@@ -98,7 +127,7 @@ export class LiveRun {
     const { plan, lead, options, io } = this.#request;
     const { target, runbook } = plan;
     const refused = target && !options.undo && findRefusedStep(plan);
-    const isLocalLock = this.#lock !== undefined && findLockPrefix(plan).length === 0;
+    const isLocalLock = this.#locks !== undefined && findLockPrefix(plan).length === 0;
     const others = mayChangeAnything(plan) ? otherRunsOf(runbook.file, this.journal, io.cwd) : [];
     const killed = others.filter(
       (other) => other.entries.at(-1)?.kind !== 'close' && listChangesInEffect(other).length > 0,
@@ -123,8 +152,15 @@ export class LiveRun {
   async end(end: LiveEnd): Promise<readonly string[]> {
     this.hasEnded = true;
     const problems = this.#closeJournal(end);
-    await this.#lock?.release();
-    const aftermath = await describeAftermath(this.#request, this.journal);
+    if (this.recorder.lacksTeardown)
+      problems.push(`The journal \`${this.journal.path}\` had no room for the steps of Teardown.`);
+    await this.#locks?.release();
+    const isKept = listChangesInEffect(this.journal).some(({ change }) => change?.saved);
+    if (!isKept) this.#privateValues.remove();
+    const aftermath = await describeAftermath(this.#request, this.journal, {
+      privateValues: this.#privateValues,
+      halfDone: this.#halfDone.found,
+    });
     problems.push(...((await this.#announcer?.announceEnd()) ?? []));
     return [...aftermath, ...problems.flatMap((text) => ['', safeLine(text)])];
   }
@@ -159,25 +195,6 @@ function mayChangeAnything(plan: Plan): boolean {
   );
 }
 
-function findLockPrefix({ target }: Plan): readonly string[] {
-  return target?.lockPrefix ?? target?.prefix ?? [];
-}
-
-/** A page that only reads needs no lock. */
-function createLock({ plan, opened, io }: LiveRequest, { who, host }: Witness) {
-  const { target, runbook } = plan;
-  if (target === undefined || !mayChangeAnything(plan)) return undefined;
-  return new PageLock({
-    page: relative(opened.settings.folder, resolve(io.cwd, runbook.file)),
-    target: target.name,
-    prefix: findLockPrefix(plan),
-    env: { ...environmentOf(opened, io), ...target.env },
-    cwd: io.cwd,
-    holder: `${who} on ${host}, since ${new Date().toISOString().replace(/\.\d+/, '')}`,
-    signal: io.signal,
-  });
-}
-
 function openWriter(request: LiveRequest, witness: Witness): JournalWriter {
   const { plan, place, lead, options, found, io } = request;
   if (found?.isUndone === false) {
@@ -189,7 +206,7 @@ function openWriter(request: LiveRequest, witness: Witness): JournalWriter {
   const start: Start = {
     at: new Date().toISOString(),
     kind: 'start',
-    format: 1,
+    format: 2,
     file,
     title,
     witness,
@@ -202,6 +219,12 @@ function openWriter(request: LiveRequest, witness: Witness): JournalWriter {
   const hint =
     lead === 'person' ? undefined : 'start in a folder where you can write `.runbook/journal`';
   return JournalWriter.create(choosePath(request), io.cwd, start, hint);
+}
+
+/** What the earlier process has masked in the values of its undos stays masked. */
+function learnSecrets(masker: Masker, privateValues: PrivateValues): void {
+  const secrets = privateValues.list().flatMap((each) => each.secrets);
+  for (const secret of secrets) if (secret.length >= shortestSecret) masker.add('', secret);
 }
 
 function maskAlert({ labels, defaults }: NonNullable<Plan['alert']>, masker: Masker) {
@@ -225,8 +248,9 @@ function takeParameters(variables: Variables, plan: Plan, found: Found | undefin
   variables.restore(known);
   for (const [name, value] of Object.entries(plan.parameters)) {
     // The journal has these only masked, or not at all.
-    const isKept = secrets.includes(name) || found?.shell.lost.variables.includes(name);
-    if (isKept) variables.restore({ [name]: value });
+    const isKept = found?.shell.lost.variables.includes(name);
+    if (secrets.includes(name)) variables.restoreGiven(name, value);
+    else if (isKept) variables.restore({ [name]: value });
     else variables.note(name, value, 'parameter');
   }
 }

@@ -15,6 +15,10 @@ import { randomWord } from '../../system/random-word.ts';
 export interface LockRequest {
   /** The page, by a path that is the same in every checkout. */
   readonly page: string;
+  /** What all clones of the project have in common, if that is known. */
+  readonly history: string | undefined;
+  /** It tells projects apart if the history of one is not known. */
+  readonly title: string;
   readonly target: string;
   /** The command that enters the host with the lock. If it is empty, that is this one. */
   readonly prefix: readonly string[];
@@ -123,15 +127,21 @@ function readAnswer(child: ChildProcess, mark: string, signal: AbortSignal): Pro
  * Each run writes a file of its own and then looks for those of others, so nobody needs the right to remove another
  * user's file. Its first line names the holder, and each further one is the time of a beat. `/dev/shm` has room even when
  * the disk is full.
+ *
+ * A file is named `runbook-lock.KEY.HISTORY.TITLE.PID`. That of another project is passed over, and one that does not
+ * name its project counts.
  */
-function writeScript({ page, target, env, holder }: LockRequest, mark: string): string {
-  const key = createHash('sha256').update(`${target}\0${page}`).digest('hex').slice(0, 16);
+function writeScript({ page, target, env, holder, ...project }: LockRequest, mark: string): string {
+  const key = digest(`${target}\0${page}`);
+  const history = project.history === undefined ? 'unknown' : digest(project.history);
+  const title = digest(project.title);
   return `${[
     '{',
     `folder=${quoteForBash(env['RUNBOOK_LOCKS'] ?? '')}`,
     '[[ $folder ]] || { folder=/dev/shm; [[ -d $folder ]] || folder=/tmp; }',
     'mkdir -p -- "$folder" || exit',
-    `stem=$folder/runbook-lock.${key}; own=$stem.$$`,
+    `stem=$folder/runbook-lock.${key}; history=${history}; title=${title}`,
+    'own=$stem.$history.$title.$$',
     'trap \'rm -f -- "$own"\' EXIT; trap exit HUP TERM PIPE',
     'umask 022; set -o noclobber; LC_ALL=C',
     'for try in 1 2 3 4 5 6 7 8; do',
@@ -142,6 +152,11 @@ function writeScript({ page, target, env, holder }: LockRequest, mark: string): 
     '    if [[ $(kill -0 "${file##*.}" 2>&1) == *"No such process"* ]]; then',
     '      rm -f -- "$file" 2>/dev/null; continue',
     '    fi',
+    '    [[ ${file#"$stem".} =~ ^([a-z0-9]+)[.]([a-z0-9]+)[.][0-9]+$ ]]',
+    '    its_history=${BASH_REMATCH[1]} its_title=${BASH_REMATCH[2]}',
+    '    if [[ $its_history && $history != unknown && $its_history != unknown ]]; then',
+    '      [[ $its_history == "$history" ]] || continue',
+    '    elif [[ $its_title && $its_title != "$title" ]]; then continue; fi',
     '    name= beat=; { read -r name; while read -r line; do beat=$line; done; } <"$file"',
     // Without a beat, its writer is asking for the lock at this very moment.
     '    [[ $beat =~ ^[1-9][0-9]*$ ]] || { rival="${file##*.} ${name:-somebody}"; continue; }',
@@ -155,4 +170,8 @@ function writeScript({ page, target, env, holder }: LockRequest, mark: string): 
     `while read -r -t ${leaseSeconds}; do date +%s >>"$own"; done`,
     'exit; }',
   ].join('\n')}\n`;
+}
+
+function digest(text: string): string {
+  return createHash('sha256').update(text).digest('hex').slice(0, 16);
 }

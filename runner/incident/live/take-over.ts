@@ -20,16 +20,22 @@ export async function takeOverIncident(
   const linked = [...pages.pages.values()].map((page) => [page.file, page.sha256]);
   const witness = {
     ...describeProcess(io),
-    who: 'a reader in a browser, taken over',
+    who: `${nameStarter(incident)}, taken over`,
     sha256,
     linked: Object.fromEntries(linked),
   };
   const { startedAt: at } = incident;
   return importIncident(incident, {
     pages,
-    start: { at, kind: 'start', format: 1, file, title, witness, target: place, steps: {} },
+    start: { at, kind: 'start', format: 2, file, title, witness, target: place, steps: {} },
     cwd: io.cwd,
   });
+}
+
+function nameStarter({ entries }: SharedIncident): string {
+  const first = entries.find((entry) => entry.kind === 'copy' || entry.kind === 'result');
+  if (first?.source !== 'runner') return 'a reader in a browser';
+  return first.who ?? 'a runner elsewhere';
 }
 
 async function readIncident(

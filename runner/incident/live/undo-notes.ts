@@ -43,14 +43,15 @@ export function describeChanges(program: Program, changes: readonly Change[]): r
   return changes.toReversed().map((change) => {
     const page = change.file !== program.source.file && { page: change.file };
     const name = `• \`${nameOf({ step: change.step, each: change.elements, ...page })}\``;
-    return name + describeLackOfUndo(program.findChange(change));
+    return name + describeLackOfUndo(program.findChange(change), change.lost);
   });
 }
 
-/** Completes the name of a change. It is empty if the step has an undo. */
-export function describeLackOfUndo(step: Step | undefined): string {
+/** Completes the name of a change. It is empty if the step has an undo, and none of the values for that is `lost`. */
+export function describeLackOfUndo(step: Step | undefined, lost: readonly string[] = []): string {
   const { undo, noUndo } = step ?? {};
-  if (undo !== undefined) return '';
+  const names = lost.map((name) => `\`${name}\``).join(', ');
+  if (undo !== undefined) return names && `: its undo lacks ${names}`;
   if (noUndo === undefined) return ' has no `undo` block';
   return ` ${noUndo.kind === 'unneeded' ? 'needs no undo' : 'cannot be undone'}: ${noUndo.reason}`;
 }

@@ -1,6 +1,7 @@
 // Variables of a live run: parameters, captures and values set by the user. Keeps journal and shells up to date.
 
 import type { Masker } from '../../mask/masker.ts';
+import { hasMask } from '../../mask/secrets.ts';
 import { refuseValue, shortestSecret } from '../../model/parameter-value.ts';
 import type { Plan } from '../../model/plan.ts';
 import type { JournalWriter } from './journal/file.ts';
@@ -11,6 +12,8 @@ export class Variables {
   /** The run must use the same one, so that each knows the secrets of the other. */
   readonly masker: Masker;
   readonly #values = new Map<string, string>();
+  /** By value, the name of each secret that the operator has given. */
+  readonly #given = new Map<string, string>();
   #pending: Record<string, string> = {};
   #onSet: ((name: string) => void) | undefined;
 
@@ -42,9 +45,31 @@ export class Variables {
   note(name: string, value: string, source: 'parameter' | 'operator'): void {
     const isNew = this.#values.get(name) !== value;
     this.restore({ [name]: value });
+    this.#noteGiven(name, value);
     if (!isNew) return;
     const { file } = this.#plan.runbook;
     this.#journal.write({ kind: 'value', file, name, value: this.shown(name, value), source });
+  }
+
+  /** Restores a value that the operator has given again, and that the journal has only masked. */
+  restoreGiven(name: string, value: string): void {
+    this.restore({ [name]: value });
+    this.#noteGiven(name, value);
+  }
+
+  #noteGiven(name: string, value: string): void {
+    if (hasMask(this.shown(name, value))) this.#given.set(value, name);
+  }
+
+  /** Returns the name under which the operator has given this secret, and would be asked for it again. */
+  findGivenSecret(value: string): string | undefined {
+    return this.#given.get(value);
+  }
+
+  /** Returns the parts of the value that `shown` hides. */
+  listSecrets(name: string, value: string): readonly string[] {
+    if (this.shown(name, value) !== this.masker.mask(value)) return [value];
+    return this.masker.find(value).map(({ from, to }) => value.slice(from, to));
   }
 
   /** Restores variables that both the shells and the journal already have. */

@@ -30,14 +30,33 @@ const witnessSchema = z.object({
   linked: z.optional(z.record(line, sha256)),
 });
 
+const changeSchema = z.object({
+  /** It numbers the change. */
+  at: z.int(),
+  /** What its undo needs, as far as the journal may have it. */
+  values: bindings,
+  /** The variables that the undo needs although it may not name them, and whose values the journal lacks. */
+  lost: z.optional(z.array(name)),
+  /** By variable, the id of its value in the operator's private file. */
+  saved: z.optional(values),
+  /** By variable, the name under which the operator has given its secret value. */
+  given: z.optional(z.record(name, name)),
+  /** The variables whose values are left out, because the last change that has them has the same ones. */
+  same: z.optional(z.array(name)),
+});
+
 /** Only the runner knows these facts about a step. */
 const ofRunner = {
+  /** Who has led the run. A link has it in place of the witness, whose host and process it does not give away. */
+  who: z.optional(line),
+  /** A person has done the step. It stands in for `details`, which a link does not have. */
+  byHand: flag,
   /** The elements of the loops around the step. */
   each: z.optional(values),
   /** A row has led to the step's section or page. */
   routed: flag,
-  /** The step is a change. `at` numbers it, and `values` are what its undo needs, except those in `lost`. */
-  change: z.optional(z.object({ at: z.int(), values: bindings, lost: z.optional(z.array(name)) })),
+  /** The step is a change. */
+  change: z.optional(changeSchema),
   /** The step is the undo of the change with this number. */
   undoes: z.optional(z.int()),
 };
@@ -156,7 +175,8 @@ export const entrySchema = z.discriminatedUnion('kind', [
 export const startSchema = z.object({
   ...common,
   kind: z.literal('start'),
-  format: z.literal(1),
+  /** A reader of format 1 would take a change of format 2 for one with fewer values. */
+  format: z.literal([1, 2]),
   file: line,
   title: z.string(),
   witness: witnessSchema,

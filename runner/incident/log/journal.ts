@@ -3,6 +3,7 @@ import { hasMask } from '../../mask/secrets.ts';
 import type { Bindings, Values } from '../../plan/walk/state.ts';
 import {
   type Entry,
+  type EntryOf,
   entrySchema,
   type Incident,
   parseIncident,
@@ -81,19 +82,12 @@ export function readFirstValues({ entries }: Pick<Journal, 'entries'>): Values {
 /** Returns the incident as a reader continues it, without masked values and without what only concerns the runner's shell. */
 export function toIncident(journal: Journal): Incident {
   const { at, file, alert } = journal.start;
-  const entries = journal.entries.flatMap((entry): Entry | [] => {
+  const entries = nameLeads(journal).flatMap((entry): Entry | [] => {
     if (entry.kind === 'value') return hasMask(entry.value) ? [] : entry;
     if (entry.kind === 'resume') return { ...entry, witness: undefined };
     if (entry.kind === 'copy')
       return { ...entry, change: undefined, each: entry.each && pickKnown(entry.each) };
-    if (entry.kind !== 'result') return entry;
-    const { change, each, environment, details, shell, captured, ...shared } = entry;
-    return {
-      ...shared,
-      each: each && pickKnown(each),
-      captured: captured && pickKnown(captured),
-      shell: shell && { variables: shell.variables, functions: [] },
-    };
+    return entry.kind === 'result' ? shareResult(entry) : entry;
   });
   return {
     format: 1,
@@ -103,6 +97,30 @@ export function toIncident(journal: Journal): Incident {
     values: pickKnown(readFirstValues(journal)),
     entries,
   };
+}
+
+function shareResult(entry: EntryOf<'result'>): Entry {
+  const { change, each, environment, details, shell, captured, ...shared } = entry;
+  return {
+    ...shared,
+    byHand: details?.byHand ?? shared.byHand,
+    each: each && pickKnown(each),
+    captured: captured && pickKnown(captured),
+    shell: shell && { variables: shell.variables, functions: [] },
+  };
+}
+
+/** Gives each step that a runner has written to this journal the name of the witness at that time. */
+function nameLeads({ start, entries }: Journal): readonly Entry[] {
+  let who: string | undefined = start.witness.who;
+  const lastImport = entries.findLastIndex(({ kind }) => kind === 'import');
+  return entries.map((entry, index) => {
+    if (entry.kind === 'resume') who = entry.witness?.who;
+    if (entry.kind !== 'copy' && entry.kind !== 'result') return entry;
+    // Among imported entries, only one with details is certainly this journal's own.
+    const isOwn = index > lastImport || (entry.kind === 'result' && entry.details !== undefined);
+    return entry.source === 'runner' && isOwn ? { ...entry, who } : entry;
+  });
 }
 
 /** Reads a saved incident or a journal, or throws an error whose message is for a reader. */

@@ -2,6 +2,7 @@
 import type { Loop } from '../../model/decision.ts';
 import { elementsOf } from '../../model/list-value.ts';
 import type { Step } from '../../model/runbook.ts';
+import { decodeArray } from '../../model/shell-array.ts';
 import type { Draft } from './draft.ts';
 import { bind, claim, endScope, isFree } from './scopes.ts';
 import type { LoopFrame } from './state.ts';
@@ -102,7 +103,7 @@ function beginTurn(draft: Draft, loop: LoopFrame): void {
  * its brackets and quotes would end up in the names.
  */
 export function splitList(text: string): readonly string[] | undefined {
-  const array = parseArray(text);
+  const array = decodeArray(text)?.items ?? parseArray(text);
   if (array !== undefined) {
     const isFlat = array.every((item) => typeof item !== 'object' && item !== '');
     return isFlat ? array.map(String) : undefined;

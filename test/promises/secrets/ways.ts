@@ -186,17 +186,7 @@ export const ways: Readonly<Record<string, string | ((project: Project) => Promi
   async guide(project) {
     await guide(project, parameter, [[beforeChange, 'q']]);
     await guide(project, ['--resume'], [...again, [beforeChange, 'y']]);
-    await guide(
-      project,
-      ['--undo'],
-      [
-        ...again,
-        ['first set SESSION_TOKEN', 'v'],
-        ['go back) › ', 'SESSION_TOKEN'],
-        ['Value › ', secrets.capture],
-        ['q quit › ', 'y'],
-      ],
-    );
+    await guide(project, ['--undo'], [...again, [beforeChange, 'y']]);
     await project.call(['journal', 'journal.jsonl']);
     const values = `${secrets.capture} ${secrets.parameter}`;
     expect(readFileSync(join(project.vault, 'effects'), 'utf8')).toBe(

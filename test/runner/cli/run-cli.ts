@@ -15,6 +15,7 @@ export const cliEnvironment: Readonly<Record<string, string>> = {
   PATH: process.env['PATH'] ?? '',
   HOME: process.env['HOME'] ?? '/',
   TMPDIR: process.env['TMPDIR'] ?? '/tmp',
+  XDG_STATE_HOME: join(process.env['TMPDIR'] ?? '/tmp', 'state'),
   // Many tests have a page and a target of the same names, and each has its own folder.
   RUNBOOK_LOCKS: '.runbook/locks',
 };

@@ -12,6 +12,7 @@ test('no duration is measured by the clock on the wall', () => {
     // Its moments are compared with those of notifications, which the fixture's receiver has stamped.
     'cli/commands/drill/run-drill.ts',
     'incident/live/journal/file.ts',
+    'incident/live/journal/private-values.ts',
     'incident/live/approvals.ts',
     'cli/commands/receive/drill.ts',
     // A message outlasts the process, and `Retry-After` may be a date.

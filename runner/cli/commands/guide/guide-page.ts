@@ -63,7 +63,7 @@ export async function guidePage(request: GuideRequest): Promise<number> {
   }
   const lists = await askForLostLists(whole, options, { found, asking });
   const withLists = { ...whole, parameters: { ...whole.parameters, ...lists } };
-  const start = findStartingPoint(withLists, all, options, { found, pages });
+  const start = findStartingPoint(withLists, all, options, { found, pages, env: io.env });
   const { plan } = start;
   const isConfirmed =
     target === undefined ||

@@ -9,6 +9,7 @@ import {
   askForParameter,
   askForSecret,
 } from '../../../incident/live/questions.ts';
+import { listSecretsForUndo } from '../../../incident/live/secrets-for-undo.ts';
 import { readLabel } from '../../../model/parameter.ts';
 import type { Plan } from '../../../model/plan.ts';
 import type { Runbook } from '../../../model/runbook.ts';
@@ -60,7 +61,11 @@ export async function planGuide(
     library,
   };
   const given = { ...stated, ...(await askForMissing(runbook, around, known, asking)) };
-  const secrets = await askForSecrets(found, given, asking);
+  const secrets = await askForSecrets(
+    found && options.undo ? listSecretsForUndo(found, io.env) : (found?.shell.secrets ?? []),
+    given,
+    asking,
+  );
   const plan = planRun(runbook, around, { ...known, given: { ...given, ...secrets } });
   // Whoever has written a link has also chosen the values of the incident that it has brought.
   const isImported = found?.entries.some(({ kind }) => kind === 'import');
@@ -109,12 +114,12 @@ async function askForMissing(
 
 /** Secrets, and values that contain one, are not in the journal, so they are asked for again. */
 async function askForSecrets(
-  found: Found | undefined,
+  names: readonly string[],
   known: Values,
   asking: Asking,
 ): Promise<Values> {
   const values: Record<string, string> = {};
-  for (const name of found?.shell.secrets ?? []) {
+  for (const name of names) {
     if (!Object.hasOwn(known, name)) values[name] = await askForSecret(name, asking);
   }
   return values;

@@ -25,6 +25,7 @@ import {
   splitJournal,
 } from '../../log/journal.ts';
 import { readProgress } from './progress.ts';
+import { RepeatedValues } from './repeated-values.ts';
 import { upgradeJournal } from './upgrade.ts';
 
 /** An entry gets its time when it is written, unless it has one. */
@@ -37,6 +38,7 @@ export class JournalWriter implements Journal {
   /** All entries of the file, also those of earlier processes. */
   readonly entries: Entry[];
   readonly #descriptor: number;
+  readonly #repeated = new RepeatedValues();
 
   private constructor({ path, start, entries }: StoredJournal, descriptor: number) {
     this.path = path;
@@ -83,7 +85,8 @@ export class JournalWriter implements Journal {
   /** The entry is on the disk when this returns. */
   write(entry: NewEntry): void {
     const stamped = { at: new Date().toISOString(), ...entry };
-    this.#append(stamped);
+    this.#append(this.#repeated.omit(stamped));
+    this.#repeated.note(stamped);
     this.entries.push(stamped);
   }
 
@@ -130,14 +133,44 @@ export interface StoredJournal extends Journal {
 
 /** The journals of this page, newest first. Ignores files that are not journals. */
 export function journalsOf(page: string, cwd: string): readonly StoredJournal[] {
+  return listJournals(cwd, `-${slugOf(page)}`).filter(
+    ({ start }) => resolve(cwd, start.file) === resolve(cwd, page),
+  );
+}
+
+/** The journals whose file names contain `part`, newest first. */
+export function listJournals(cwd: string, part = ''): readonly StoredJournal[] {
   return fileNames(cwd)
-    .filter((name) => name.includes(`-${slugOf(page)}`))
-    .flatMap((name) => {
-      const path = join(journalFolder, name);
-      const journal = readIfPossible(path, cwd);
-      return journal && resolve(cwd, journal.start.file) === resolve(cwd, page) ? journal : [];
-    })
+    .filter((name) => name.includes(part))
+    .flatMap((name) => readIfPossible(join(journalFolder, name), cwd) ?? [])
     .toSorted((one, other) => startOf(other) - startOf(one));
+}
+
+/**
+ * Throws if a journal of this page cannot be read, unless one that began later has been `chosen`. Otherwise an undo would
+ * take an older run for the last one, or say that there is none.
+ */
+export function refuseUnreadable(page: string, cwd: string, chosen?: StoredJournal): void {
+  const ofPage = new RegExp(`^\\w+-${RegExp.escape(slugOf(page))}(?:-\\d+)?\\.jsonl$`);
+  const since = basename(chosen?.path ?? '').split('-')[0] ?? '';
+  try {
+    const names = readdirSync(join(cwd, journalFolder)).filter((name) => ofPage.test(name));
+    for (const path of names
+      .filter((name) => name > since)
+      .map((name) => join(journalFolder, name))) {
+      // A run that was killed before its first line has done nothing.
+      const text = readJournalFile(path, cwd);
+      if (text !== '') parseJournalFile(path, text);
+    }
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    if (code === 'ENOENT') return;
+    if (code === undefined && !(error instanceof UserError)) throw error;
+    throw new UserError(
+      code ? `The folder \`${journalFolder}\` could not be read (${code})` : message,
+      'it may have the last run: use the account that has written it, or name a journal with `--journal FILE`',
+    );
+  }
 }
 
 export function describeCutOff(path: string): string {
@@ -193,7 +226,10 @@ export function readJournalFile(path: string, cwd: string): string {
 
 function parseJournalFile(path: string, text: string): StoredJournal {
   try {
-    return { path, ...parseJournal(upgradeJournal(splitJournal(text))), isCutOff: isCutOff(text) };
+    const { start, entries: stored } = parseJournal(upgradeJournal(splitJournal(text)));
+    const repeated = new RepeatedValues();
+    const entries = stored.map((entry) => repeated.restore(entry));
+    return { path, start, entries, isCutOff: isCutOff(text) };
   } catch (error) {
     if (!(error instanceof DamagedJournal)) throw error;
     throw new UserError(
@@ -233,7 +269,7 @@ function open(absolute: string, flags: string, path: string, hint: string): numb
 }
 
 /** Syncs the folder, so that the new file name is on disk too. */
-function syncFolder(folder: string): void {
+export function syncFolder(folder: string): void {
   const descriptor = openSync(folder, 'r');
   fsyncSync(descriptor);
   closeSync(descriptor);

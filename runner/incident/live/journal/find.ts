@@ -9,7 +9,13 @@ import { readProcess } from '../../../shell/process-table.ts';
 import { type Journal, relocateEntries } from '../../log/journal.ts';
 import type { PageLibrary } from '../../log/library.ts';
 import { listUndoneSteps, splitUndoRuns } from './changes.ts';
-import { isSamePlace, journalsOf, openJournal, type StoredJournal } from './file.ts';
+import {
+  isSamePlace,
+  journalsOf,
+  openJournal,
+  refuseUnreadable,
+  type StoredJournal,
+} from './file.ts';
 import { type Progress, readProgress } from './progress.ts';
 import { dropReusedNames } from './renamed-parameters.ts';
 import { readSavedShell, type SavedShell } from './replay.ts';
@@ -107,6 +113,7 @@ export function findJournalToUndo(runbook: Runbook, wanted: Wanted, cwd: string)
     (journal) => !journal.start.practice && listStepEntries(journal).some(({ change }) => change),
   );
   const opened = named === undefined ? chooseJournal(changed, wanted) : openJournal(named, cwd);
+  if (named === undefined) refuseUnreadable(runbook.file, cwd, opened);
   if (opened === undefined)
     throw new UserError(
       `No journal of \`${runbook.file}\` has a change to undo`,
@@ -203,6 +210,7 @@ function newestOpen({ file }: Runbook, wanted: Wanted, cwd: string): StoredJourn
     return rollback ? isRollback && !isComplete : isRollback || !isComplete;
   });
   const found = chooseJournal(open, wanted);
+  refuseUnreadable(file, cwd, found);
   if (found !== undefined) return found;
   throw new UserError(
     `There is no unfinished journal of \`${file}\` to resume`,

@@ -131,6 +131,7 @@ class Translation {
       ...entry,
       ...facts,
       details: undefined,
+      byHand: (entry.source === 'runner' && step.isByHand) || undefined,
       captured: Object.fromEntries(captured),
       shell: entry.shell && { variables: Object.fromEntries(assigned), functions: [] },
     };

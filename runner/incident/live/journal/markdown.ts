@@ -98,15 +98,17 @@ function nameOutcome({ outcome }: EntryOf<'result'>): string {
   return outcome === 'unjudged' ? 'error' : outcome;
 }
 
-function tellHow({ source, details }: EntryOf<'result'>): string {
-  if (details === undefined) return source === 'runner' ? 'by the runner' : 'in a browser';
-  return details.byHand ? 'by hand' : `${Math.round(details.durationMs)} ms`;
+function tellHow({ source, details, who, byHand }: EntryOf<'result'>): string {
+  if (details !== undefined)
+    return details.byHand ? 'by hand' : `${Math.round(details.durationMs)} ms`;
+  if (source !== 'runner') return 'in a browser';
+  return `${byHand ? 'by hand' : 'by the runner'}${who === undefined ? '' : `, in the run of ${who}`}`;
 }
 
 function tellStep(entry: StepEntry): readonly string[] {
   if (entry.kind !== 'result' || entry.outcome === 'skip') return [];
   const { details, reason, command = '', output = '' } = entry;
-  const { stderr = '', byHand, language = 'bash' } = details ?? {};
+  const { stderr = '', byHand = entry.byHand, language = 'bash' } = details ?? {};
   const about =
     details &&
     `${oneLine(details.title)}, line ${details.line} of the page, ${byHand ? 'done by hand' : details.class}.`;

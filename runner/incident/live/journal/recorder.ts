@@ -1,10 +1,12 @@
 // Writes the steps of a live run to its journal, whoever gives the orders.
 
+import { isHostTrouble } from '../../../errors.ts';
 import { describeWhen } from '../../../model/decision.ts';
 import type { StepReport } from '../../../model/report.ts';
 import { stepKey } from '../../../model/route.ts';
 import type { Step } from '../../../model/runbook.ts';
 import { classOf, isChange } from '../../../model/step-class.ts';
+import { mayAssign } from '../../../model/step-variables.ts';
 import type { Halt } from '../../../plan/walk/draft.ts';
 import { mapBindings } from '../../../plan/walk/map-values.ts';
 import type { Values } from '../../../plan/walk/state.ts';
@@ -13,21 +15,20 @@ import type { StepVisit } from '../../../run/visit.ts';
 import type { EntryOf } from '../../log/entries.ts';
 import { shortenOutput } from '../../screens/shorten.ts';
 import type { Briefer } from '../briefer.ts';
-import type { Variables } from '../variables.ts';
 import type { JournalWriter } from './file.ts';
-import { withheld } from './step-entries.ts';
+import { omitEmpty, saveUndoValues, type UndoValuePlaces } from './undo-values.ts';
 
 export type EarlyEnd = NonNullable<EntryOf<'close'>['early']>;
 type Result = EntryOf<'result'>;
 
-export interface RecorderParts {
+export interface RecorderParts extends UndoValuePlaces {
   readonly journal: JournalWriter;
-  readonly variables: Variables;
   readonly briefer: Briefer;
   /** Whether a person or an assistant is asked before each step. */
   readonly isLed: boolean;
   /** Is awaited before each step that may change something, and throws if it must not begin. */
-  readonly beforeChange: (step: Step) => Promise<void>;
+  readonly beforeChange: (visit: StepVisit) => Promise<void>;
+  readonly findObjection: Recorder['findObjection'];
 }
 
 export class JournalRecorder implements Recorder {
@@ -36,26 +37,33 @@ export class JournalRecorder implements Recorder {
   readonly #ran = new Map<string, StepVisit>();
   /** Why the page's steps have ended early, if they have. */
   early: EarlyEnd | undefined;
+  /** Whether an entry of Teardown could not be written. */
+  lacksTeardown = false;
 
   constructor(parts: RecorderParts) {
     this.#parts = parts;
   }
 
+  findObjection(visit: StepVisit): Promise<string | undefined> {
+    return this.#parts.findObjection(visit);
+  }
+
   /** The journal says that the step has begun before it does. */
   async run<Ran extends RanStep>(turn: RecordedTurn, execute: () => Promise<Ran>): Promise<Ran> {
-    const { journal, variables, briefer, beforeChange } = this.#parts;
+    const { variables, briefer, beforeChange } = this.#parts;
     const { step } = turn;
-    if (classOf(step) !== 'read-only') await beforeChange(step);
+    if (classOf(step) !== 'read-only') await beforeChange(turn);
     const environment = briefer.environmentOf(step);
-    journal.write({ kind: 'copy', ...this.#place(turn), ...(await this.#describeChange(turn)) });
+    const before = await this.#describeChange(turn, 'before');
+    this.#write(turn, { kind: 'copy', ...this.#place(turn), ...before });
     this.#ran.set(stepKey(turn.phase.file, step), turn);
     const ran = await execute();
     variables.restore(ran.captured);
     variables.overwrite(ran.changed?.variables ?? new Map());
     briefer.noteRun(step, ran);
-    journal.write({
+    this.#write(turn, {
       ...this.#describeResult(turn, ran.report),
-      ...(await this.#describeChange(turn)),
+      ...markUnread(step, ran, await this.#describeChange(turn, 'after')),
       captured: this.#show(ran.captured),
       shell: await this.#describeShell(turn, ran),
       environment: Object.keys(environment).length > 0 ? environment : undefined,
@@ -66,9 +74,9 @@ export class JournalRecorder implements Recorder {
 
   /** The run goes on although the step has not run, or has not passed. */
   pass(visit: StepVisit, { reason, row, request, captured = {} }: Passing): void {
-    const { journal, variables, isLed } = this.#parts;
+    const { variables, isLed } = this.#parts;
     const chosen = visit.step.decision?.rows[row ?? -1];
-    journal.write({
+    this.#write(visit, {
       kind: 'result',
       ...this.#place(visit),
       outcome: 'skip',
@@ -133,19 +141,24 @@ export class JournalRecorder implements Recorder {
     return shown.length > 0 ? Object.fromEntries(shown) : undefined;
   }
 
-  async #describeChange(turn: RecordedTurn): Promise<Pick<Result, 'change' | 'undoes'>> {
-    const { walk, phase, step, undoes, undoNames, read, listExported } = turn;
-    const { program, state } = walk;
+  async #describeChange(
+    turn: RecordedTurn,
+    moment: 'before' | 'after',
+  ): Promise<Pick<Result, 'change' | 'undoes'>> {
+    const { walk, phase, step, undoes } = turn;
     if (undoes !== undefined) return { undoes: undoes.change.at };
-    if (program.source.undoneSteps || phase.kind !== 'steps' || !isChange(step)) return {};
-    const unnamed = step.undo ? listExported().filter((name) => !undoNames.includes(name)) : [];
-    const names = [...undoNames, ...unnamed.filter((name) => program.written.has(name))];
-    // What a step has loaded from elsewhere may be a secret.
-    const lost = unnamed.filter((name) => !program.written.has(name));
-    const values = mapBindings(await read(names), (name, value) =>
-      this.#isOpen(name, value) ? value : withheld,
-    );
-    return { change: { at: state.clock, values, ...(lost.length > 0 && { lost }) } };
+    if (walk.program.source.undoneSteps || phase.kind !== 'steps' || !isChange(step)) return {};
+    return { change: await saveUndoValues(turn, moment, this.#parts) };
+  }
+
+  /** Teardown takes down what the run has set up, so it also runs if the journal has no room for it. */
+  #write({ phase }: StepVisit, entry: Parameters<JournalWriter['write']>[0]): void {
+    try {
+      this.#parts.journal.write(entry);
+    } catch (error) {
+      if (phase.kind !== 'teardown' || !isHostTrouble(error)) throw error;
+      this.lacksTeardown = true;
+    }
   }
 
   /**
@@ -180,4 +193,26 @@ export class JournalRecorder implements Recorder {
   #isOpen(name: string, value: string): boolean {
     return this.#parts.variables.shown(name, value) === value;
   }
+}
+
+/** A step may pass and still lose its shell, as when its variables are too large to be read. They are not known then. */
+function markUnread(
+  step: Step,
+  { report, isShellLost }: RanStep,
+  described: Pick<Result, 'change' | 'undoes'>,
+): Pick<Result, 'change' | 'undoes'> {
+  const { change } = described;
+  if (change === undefined || !isShellLost || report.outcome !== 'pass') return described;
+  const unread = Object.keys(change.values).filter((name) => mayAssign(step.code, name));
+  const omitUnread = <Value>(all: Readonly<Record<string, Value>> = {}) =>
+    Object.fromEntries(Object.entries(all).filter(([name]) => !unread.includes(name)));
+  return {
+    change: {
+      at: change.at,
+      values: omitUnread(change.values),
+      saved: omitEmpty(omitUnread(change.saved)),
+      given: omitEmpty(omitUnread(change.given)),
+      lost: [...(change.lost ?? []), ...unread],
+    },
+  };
 }

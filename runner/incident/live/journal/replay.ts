@@ -16,6 +16,7 @@ import { Replay } from '../../log/replay.ts';
 import { nameOf } from '../../screens/step-place.ts';
 import { restoreChanges } from './restore-changes.ts';
 import { listStepEntries, withheld } from './step-entries.ts';
+import type { Recall } from './undo-values.ts';
 
 /** What the shell of a journal's last run had, outside any loop or linked page. */
 export interface SavedShell {
@@ -70,7 +71,12 @@ export interface RestoredWalk extends Resumption {
 }
 
 /** The plan has the secrets and the lists that the user has typed again, and the parameters that they have changed. */
-export function restoreWalk(pages: PageLibrary, plan: Plan, saved: Journal): RestoredWalk {
+export function restoreWalk(
+  pages: PageLibrary,
+  plan: Plan,
+  saved: Journal,
+  recall: Recall,
+): RestoredWalk {
   const journal = { ...saved, entries: [...saved.entries, ...listOpening(pages, plan, saved)] };
   const planned = createPageProgram(plan);
   const replayed = replay(pages, planned, journal, (name, value) => {
@@ -82,7 +88,7 @@ export function restoreWalk(pages: PageLibrary, plan: Plan, saved: Journal): Res
   const omitUnknown: ValueMap = (_, value) => (value === withheld ? null : value);
   // The run takes a halt again, so that it reports it and leaves the procedures that are open.
   const state = mapState(halt ? move.from.state : replayed.cursor.state, omitUnknown);
-  state.changes = restoreChanges(plan, program, journal);
+  state.changes = restoreChanges(plan, program, journal, recall);
   state.labels = { ...state.labels, ...plan.alert?.labels };
   state.pageUses = state.pageUses.map((use) => ({ ...use, isSetUp: false }));
   // The replay does not know the caller's environment, which an undo must not remove when it ends.

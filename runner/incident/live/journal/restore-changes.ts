@@ -11,6 +11,7 @@ import { listLostNames } from '../../../plan/walk/lost-values.ts';
 import type { Program } from '../../../plan/walk/program.ts';
 import type { Journal } from '../../log/journal.ts';
 import { listStepEntries, type StepEntry, withheld } from './step-entries.ts';
+import { type JournaledChange, type Recall, recallAll } from './undo-values.ts';
 
 /** The entries of one try of a change. */
 interface Try {
@@ -21,7 +22,12 @@ interface Try {
 }
 
 /** Oldest first. */
-export function restoreChanges(plan: Plan, program: Program, journal: Journal): readonly Change[] {
+export function restoreChanges(
+  plan: Plan,
+  program: Program,
+  journal: Journal,
+  recall: Recall,
+): readonly Change[] {
   const setup = plan.runbook.sections.flatMap(({ role, steps }) => (role === 'setup' ? steps : []));
   const fromSetup = new Set<string>();
   let changes: readonly Change[] = [];
@@ -31,7 +37,7 @@ export function restoreChanges(plan: Plan, program: Program, journal: Journal): 
     else noteAssigned(fromSetup, entry, setup);
     if (entry.kind === 'result' && entry.outcome === 'pass')
       changes = changes.filter(({ at }) => at !== entry.undoes);
-    const change = readChange(program, { begun, last: entry, fromSetup });
+    const change = readChange(program, { begun, last: entry, fromSetup }, recall);
     if (change !== undefined) changes = addChange(program, changes, change);
   }
   return markOvertaken(program, changes);
@@ -57,20 +63,31 @@ function noteAssigned(
   }
 }
 
-function readChange(program: Program, attempt: Try): Change | undefined {
+function readChange(program: Program, attempt: Try, recall: Recall): Change | undefined {
   const { last, fromSetup } = attempt;
   if (last.change === undefined) return undefined;
-  const { at, values, lost: loaded = [] } = last.change;
+  const { at, lost = [] } = last.change;
   const place = { file: last.page ?? program.source.file, ...findStep(program, last) };
   const step = program.findChange(place);
-  const known = Object.entries(values).filter(([, value]) => value !== withheld);
-  const change = { at, ...place, elements: last.each ?? {}, values: Object.fromEntries(known) };
-  if (step === undefined) return change;
-  const hidden = listWithheldNames(program, step, values);
-  // `--undo` runs Setup again.
+  // `--undo` runs Setup again, which loads credentials that may have been renewed.
   const isSetAgain = (name: string) => program.source.undoneSteps && fromSetup.has(name);
-  const missing = [...loaded, ...hidden].filter((name) => !isSetAgain(name));
-  return withLostNames(change, [...new Set([...missing, ...listUncertain(step, attempt)])]);
+  const open = Object.entries(last.change.values).filter(([, value]) => value !== withheld);
+  const recalled = Object.entries(recall(last.change)).filter(
+    ([name]) => !(lost.includes(name) && isSetAgain(name)),
+  );
+  const values = Object.fromEntries([...open, ...recalled]);
+  const change = { at, ...place, elements: last.each ?? {}, values };
+  if (step === undefined) return change;
+  const { saved = {} } = last.change;
+  const missing = [
+    ...lost.filter((name) => !isSetAgain(name)),
+    // What Setup reads again may be what the change has left, so it does not stand in for a value that was saved.
+    ...listWithheldNames(program, step, last.change).filter(
+      (name) => Object.hasOwn(saved, name) || !isSetAgain(name),
+    ),
+  ].filter((name) => !Object.hasOwn(values, name));
+  const uncertain = listUncertain(step, attempt, recall);
+  return withLostNames(change, [...new Set([...missing, ...uncertain])]);
 }
 
 /** A step without a name is called by its position, so an edit above it gives its name to another step. */
@@ -86,19 +103,22 @@ function findStep(program: Program, entry: StepEntry): Pick<Change, 'step' | 'ca
 function listWithheldNames(
   program: Program,
   { undo }: Step,
-  values: Change['values'],
+  { values, saved = {}, given = {} }: JournaledChange,
 ): readonly string[] {
   const steps = program.listSteps(program.source.file);
   const needed = [
+    ...(Object.hasOwn(saved, 'PWD') ? ['PWD'] : []),
     ...(undo ? usedNames(undo) : []),
     ...steps.flatMap(({ code }) => exportedNames(code)),
   ];
-  return needed.filter((name) => values[name] === withheld && program.written.has(name));
+  const isOfStep = (name: string): boolean =>
+    program.written.has(name) || Object.hasOwn(saved, name) || Object.hasOwn(given, name);
+  return needed.filter((name) => values[name] === withheld && isOfStep(name));
 }
 
-function listUncertain(step: Step, { begun, last }: Try): readonly string[] {
+function listUncertain(step: Step, { begun, last }: Try, recall: Recall): readonly string[] {
   if (last.kind === 'result' && last.outcome === 'pass') return [];
-  const [before = {}, after = {}] = [begun?.change?.values, last.change?.values];
+  const [before, after] = [recallAll(begun?.change, recall), recallAll(last.change, recall)];
   // The journal says that a variable has changed, but has the old value, only if the shell could not be asked.
   const isShellLost =
     last.kind === 'copy' ||

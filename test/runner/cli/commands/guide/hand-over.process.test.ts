@@ -20,7 +20,7 @@ import { inFolder } from '../../../consent/person.ts';
 import { loop, table } from '../../../plan/walk/walk-pages.ts';
 import { fence, livePage } from '../../live-page.ts';
 import { page } from '../../run-cli.ts';
-import { journalPath } from './guide-page.ts';
+import { journalPath, readJournal } from './guide-page.ts';
 
 const change = (name: string, text: string) =>
   fence(`bash name=${name} risk=mutating`, `echo "${name} ${text}" >>effects`) +
@@ -128,6 +128,19 @@ test('an incident that comes back goes on in the journal in which it began, once
 
   const other = read(incident, [...done], 1);
   expect(await guide([await linkTo(other)])).toContain('have steps that the other lacks');
+});
+
+test('a link from a terminal says who has done each step there', async () => {
+  const body = fence('text name=ask by=hand risk=read-only', 'Ask the shop.') + change('end', '');
+  const files = { 'runbook.config.mjs': texts['runbook.config.mjs'] };
+  const [first, second] = [await livePage(body, '', files), await livePage(body, '', files)];
+  const answers = ['done'];
+  const link = findLink(await inFolder(first.folder, ['guide', 'a.md'], () => answers.shift()));
+  await inFolder(second.folder, ['guide', `https://docs.example/a/${link}`], () => undefined);
+  const { who } = readJournal(first.folder).start.witness;
+  const { stdout } = await second.runbook(`journal ${journalPath(second.folder)}`);
+  expect(stdout).toContain(`| started | by ${who}, taken over |`);
+  expect(stdout).toContain(`| \`ask\` **pass** | by hand, in the run of ${who} |`);
 });
 
 test('a link sets no variable that the pages do not declare', async () => {

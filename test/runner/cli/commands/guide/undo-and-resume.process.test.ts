@@ -88,15 +88,15 @@ describe('an undo', () => {
     expect(effects()).toEqual(['1']);
   });
 
-  test('does not run without a value that the journal must not hold', async () => {
+  test('gets a value that the journal must not hold, and does not show it', async () => {
     const { guide, effects, journal } = await open(raise().replaceAll('OLD', 'TOKEN'), '', {
       limit: 'made-up-word',
     });
     await guide('', 'y');
     expect(readFileSync(journal(), 'utf8')).not.toContain('made-up-word');
     expect([await guide('--undo', 'y'), effects()]).toEqual([
-      expect.stringContaining('first set TOKEN'),
-      [],
+      expect.not.stringContaining('made-up-word'),
+      ['made-up-word'],
     ]);
   });
 

@@ -58,11 +58,11 @@ describe('the environment of an undo', () => {
     expect(effects().slice(2)).toEqual(['b up', 'a up']);
   });
 
-  test('is waited for if a step has loaded it from a file, which may hold secrets', async () => {
-    const { guide, effects } = await open(scale('one', '. ./b.env'), '', files);
+  test('comes from outside the journal if a step has loaded it from a file, which may hold secrets', async () => {
+    const { guide, effects, read, folder } = await open(scale('one', '. ./b.env'), '', files);
     await guide('', 'y');
-    expect(await guide('--undo', 'y')).toContain('first set CLUSTER');
-    await guide('--undo', 'v', 'CLUSTER', 'b', 'y');
+    expect(read(journalPath(folder))).not.toContain('"CLUSTER":"b"');
+    await guide('--undo', 'y');
     expect(effects()).toEqual(['b down', 'b up']);
   });
 });
