@@ -1,4 +1,4 @@
-// The sample is a journal that release 0.3.0 has written: two of three turns of a remedy, with a resume between them.
+// The usual sample is a journal that release 0.3.0 has written: two of three turns of a remedy, with a resume between them.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
@@ -8,10 +8,10 @@ import { inFolder } from '../consent/person.ts';
 
 const readSample = (name: string) => readFileSync(join(import.meta.dirname, `${name}.txt`), 'utf8');
 
-async function open() {
-  const opened = await livePage('', '', { 'a.md': readSample('roll.md'), a: '', b: '' });
+async function open(page = 'roll.md', sample = 'journal-with-checkpoints.jsonl') {
+  const opened = await livePage('', '', { 'a.md': readSample(page), a: '', b: '' });
   const { folder } = opened;
-  const journal = readSample('journal-with-checkpoints.jsonl')
+  const journal = readSample(sample)
     .replaceAll('/srv/ops', folder)
     .replaceAll('"host":"vm"', `"host":"${hostname()}"`);
   writeFileSync(join(folder, 'old.jsonl'), journal);
@@ -42,4 +42,11 @@ test('it goes on in the third turn, and then all changes are undone', async () =
   expect(await guide('--resume', 'a b c', 'y')).toContain('the list of a loop, again');
   await guide('--undo', 'y', 'y', 'y');
   expect(effects()).toEqual(['raise c 42', 'back to old-c', 'back to old-b', 'back to old-a']);
+});
+
+test('a journal of 0.4.0 is undone with its array, and waits for the value that it has withheld', async () => {
+  const { guide, effects } = await open('swap.md', 'journal-with-withheld-value.jsonl');
+  const screen = await guide('--undo', 'v', 'TOKEN', 'made-up-word', 'y', 'y');
+  expect(screen).toContain('`token`: its undo lacks `TOKEN`');
+  expect(effects()).toEqual(['made-up-word', 'one line', 'two']);
 });
