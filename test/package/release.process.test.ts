@@ -12,13 +12,13 @@ import { parse } from 'yaml';
 import { scratchFolder } from '../support/scratch.ts';
 
 type Versions = Record<string, { name: string; version: string; dist: { shasum: string } }>;
-type Job = { readonly steps: readonly { readonly name?: string; readonly run?: string }[] };
+type Job = { readonly steps?: readonly { readonly name?: string; readonly run?: string }[] };
 
 const jobs: Record<string, Job> = parse(readFileSync('.github/workflows/release.yml', 'utf8')).jobs;
 
 function runStep(name: string, cwd: string, env: Readonly<Record<string, string>> = {}) {
   const step = Object.values(jobs)
-    .flatMap(({ steps }) => steps)
+    .flatMap(({ steps = [] }) => steps)
     .find((each) => each.name === name);
   return execa('sh', ['-ec', step?.run ?? 'exit 99'], {
     cwd,
