@@ -45,7 +45,7 @@ export interface Request {
 
 /** The options of `runbook run` that take a value, which must not be mistaken for a path. */
 export const valueOptions = [
-  ...['tag', 'skip-tag', 'step', 'shard', 'changed', 'budget', 'sample'],
+  ...['tag', 'skip-tag', 'step', 'shard', 'changed', 'sample', 'budget'],
   ...['param', 'alert', 'target', 'seed'],
   ...['allow', 'confirm', 'jobs', 'retry', 'prove', 'reporter', 'report', 'config'],
 ];
