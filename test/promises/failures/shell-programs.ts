@@ -64,6 +64,11 @@ export function drawProgram(seed) {
     const first = Array.from({ length: count }, () => statement(above(place), depth + 1));
     return [...first, act(place)].join(pick(['; ', '\n']));
   };
+  /** Bash 5.2 itself cannot run a substitution in which a semicolon follows a here-document. */
+  const listInSubstitution = (place, depth) => {
+    const text = list(place, depth);
+    return text.includes('<<END') ? act(place) : text;
+  };
   const define = (place, depth) => {
     const body = list(place, depth);
     definitions.push(`task${definitions.length}() {\n${body}\n}`);
@@ -88,7 +93,7 @@ export function drawProgram(seed) {
     ])();
   const substitution = (place, depth) =>
     pick([
-      () => `$(${list(discarded(place), depth)})`,
+      () => `$(${listInSubstitution(discarded(place), depth)})`,
       () => `$(${produce(discarded(place))} | ${pick(['head -n 1', 'wc -l'])})`,
       () => `$(cat <<TEXT | wc -l\ntext\nTEXT\n)`,
       () => `\`${act(discarded(place))}\``,
