@@ -3,6 +3,7 @@
 import type { DiagnosticKind } from './model/diagnostic.ts';
 import { diagnosticKinds } from './project/pages/print-diagnostics.ts';
 
+export { type RunOptions, runRunbooks } from './engine/library.ts';
 export { NothingToDo, UserError } from './errors.ts';
 export { describeDialect, listNeeds } from './incident/log/needs.ts';
 export { publishPage } from './incident/log/publish.ts';
@@ -101,7 +102,6 @@ export { formatDiagnostic } from './results/report/code-frame.ts';
 export { runReportSchema } from './results/report/report-schema.ts';
 export { storedReportSchema } from './results/report/stored-report.ts';
 export { type VacuityDocument, vacuityDocumentSchema } from './results/report/vacuity-schema.ts';
-export { type RunOptions, runRunbooks } from './run/run.ts';
 export { findCommit } from './system/git-commit.ts';
 export type { Io } from './system/io.ts';
 export { findRepository } from './system/repository.ts';

@@ -1,5 +1,6 @@
 // Public API of the npm package. Its types do not depend on any library.
 
+export { type RunOptions, runRunbooks } from './engine/library.ts';
 export type { Diagnostic, Severity } from './model/diagnostic.ts';
 export type {
   DrillCheck,
@@ -28,4 +29,3 @@ export type {
   TargetConfig,
   TemplateSectionConfig,
 } from './project/config/runbook-config.ts';
-export { type RunOptions, runRunbooks } from './run/run.ts';

@@ -1,5 +1,5 @@
 // Makes text from a host fit to print.
-import { mayNameSecret, secretMarker } from '../../runner/mask/secrets.ts';
+import { mayNameSecret, secretFilePattern, secretMarker } from '../../runner/mask/secrets.ts';
 import { maskSettingLine, systemPath, unquote } from './setting-line.ts';
 
 export { maskLikelySecrets, maskSettingLine as maskLine } from './setting-line.ts';
@@ -28,10 +28,11 @@ export function maskForeignLine(line: string, unit: string): string {
   );
 }
 
+/** A list of revoked keys is no secret, but it is read and restored with the same care. */
+const secretPath = new RegExp(`${secretFilePattern}|revo[kc][^/]*$|[.]crl$`, 'i');
+
 export function isSecretPath(path: string): boolean {
-  return /(?:secret|shadow|passwo|credential|token|revo[kc]|[._/-]keys?(?:[._-]|$))[^/]*$|\.(?:pem|crt|crl|p12|jks|keytab)$/i.test(
-    path,
-  );
+  return secretPath.test(path);
 }
 
 const quoteLengthMax = 300;

@@ -1,11 +1,10 @@
 # shellcheck shell=sh disable=SC2013,SC2034,SC2046,SC2086,SC2153,SC2154
 # Finds out what each path is to the service: its settings, its program, its data, and what its settings name.
 # Needs CONFIG and DATA, which are lists, and RECORDS, the files with the facts of the records. Follows unit.sh.
+# $secrets is the masker's pattern for the names of files that hold secrets.
 settings='[.](conf|cnf|cfg|toml|ya?ml|json|ini|env|properties)$'
 # Copies that editors, people and package managers leave behind: db.toml.2024, default~, default.dpkg-old.
 copies="${settings%?}[._-][^/]*\$|(~|[.](bak|orig|old|save|swp|(dpkg|ucf)-[a-z]+|rpm(new|save)))\$"
-# Names of files that hold secrets, in lower case: cluster-secret, api_keys.json, node.pem.
-secrets='(secret|shadow|passw[o]|credential|token|[._/-]keys?([._-]|$))[^/]*$|[.](pem|crt|p12|jks|keytab)$'
 
 is_settings() {
   case $1 in *.conf | *.cnf | *.cfg | *.toml | *.yaml | *.yml | *.json | *.ini | *.env | *.properties) ;; *) return 1 ;; esac

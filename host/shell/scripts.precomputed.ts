@@ -1,5 +1,6 @@
 // The shell code for hosts, as text, so that a bundle carries it.
 import { readFileSync } from 'node:fs';
+import { secretFilePattern } from '../../runner/mask/secrets.ts';
 
 const readScripts = (...names: readonly string[]): string =>
   names.map((name) => readFileSync(new URL(`${name}.sh`, import.meta.url), 'utf8')).join('\n');
@@ -8,7 +9,7 @@ const readScripts = (...names: readonly string[]): string =>
 export const listsScript: string = readScripts('lists');
 export const sectionsScript: string = readScripts('sections');
 /** This is all that a host's recorder needs. */
-export const recorderScript: string = readScripts('unit', 'network', 'roles', 'facts', 'record');
+export const recorderScript: string = `secrets='${secretFilePattern}'\n${readScripts('unit', 'network', 'roles', 'facts', 'record')}`;
 export const examinationScript: string = readScripts(
   'storage',
   'counters',

@@ -77,6 +77,13 @@ export function mayNameSecret(name: string): boolean {
   return suspectPart.test(name) || namesSecret(name);
 }
 
+/**
+ * Matches the path of a file that holds secrets, in lower case: `cluster-secret`, `api_keys.json` or `node.pem`. The
+ * scripts for hosts give it to awk and grep, so it is an extended regular expression of POSIX.
+ */
+export const secretFilePattern =
+  '(secret|shadow|passw[o]|credential|token|[._/-]keys?([._-]|$))[^/]*$|[.](pem|crt|p12|jks|keytab)$';
+
 /** Returns true for a name such as `DB_PASSWORD_STAGING`, `api_key_2` or `SESSION`. */
 function mentionsSecret(words: readonly string[]): boolean {
   return (

@@ -1,9 +1,17 @@
 // The part of the masker that needs no list of secrets. It is all that a browser and the tools for hosts can use.
 import { findForms, tokenFormats } from './forms.ts';
-import { isNamedSecret, mayNameSecret } from './names.ts';
+import { isNamedSecret, mayNameSecret, secretFilePattern } from './names.ts';
 import { hasMask, labelSecret, mergeSpans, replaceSpans, secretMarker } from './spans.ts';
 
-export { hasMask, labelSecret, mayNameSecret, replaceSpans, secretMarker, tokenFormats };
+export {
+  hasMask,
+  labelSecret,
+  mayNameSecret,
+  replaceSpans,
+  secretFilePattern,
+  secretMarker,
+  tokenFormats,
+};
 
 /** Hides what has the form of a secret or follows the name of one, and leaves everything else as it is. */
 export function maskForms(text: string): string {

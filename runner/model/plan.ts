@@ -102,8 +102,24 @@ export interface Plan {
   readonly isLocal?: boolean;
   /** Parts of the page that a test would run, and this live run does not. Absent: none. */
   readonly leftOut?: readonly LeftOut[];
+  /** How the run differs from the page's own test, which decides what the record takes of it. Absent: it does not. */
+  readonly variant?: Variant;
+  /** The folder in which a drill's fixture leaves the notifications. Absent: it is no drill. */
+  readonly drillFolder?: string;
   /** If present, the steps run there, without a fixture. */
   readonly target?: PlannedTarget;
+}
+
+/** In the control `idle`, the page does nothing. In `hand-over`, it prints everything, and stops. */
+export const controlKinds = ['idle', 'hand-over'] as const;
+
+export type ControlKind = (typeof controlKinds)[number];
+
+/** Only the failure of a `trial` counts. It ends early, goes on where a test would have ended, or is a drill. */
+export type Variant = 'trial' | ControlKind;
+
+export function isControl(plan: Plan): plan is Plan & { readonly variant: ControlKind } {
+  return controlKinds.some((kind) => kind === plan.variant);
 }
 
 export interface AlertValues {

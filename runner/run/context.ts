@@ -26,9 +26,11 @@ export interface GateVisit extends StepVisit {
   /** From the shell. Not masked. */
   readonly read: (names: readonly string[]) => Promise<Bindings>;
   readonly masker: Masker;
-  /** Holds back all output of the run, and all other questions, until `ask` has ended. */
-  readonly alone?: <T>(ask: () => Promise<T>) => Promise<T>;
+  readonly alone?: Alone;
 }
+
+/** Holds back all output of the run, and all other questions, until `ask` has ended. */
+export type Alone = <T>(ask: () => Promise<T>) => Promise<T>;
 
 /** Resolves to the reason why a step of the page may not run unasked, if there is one. */
 export type StepGate = (visit: GateVisit) => Promise<string | undefined>;
@@ -66,12 +68,12 @@ export interface RunbookContext {
   /** The caller's environment, with that of the config. Shells get what `provideEnvironment` makes of it. */
   readonly env: Readonly<Record<string, string>>;
   /** The run adds its secrets to this masker, and uses it. Default: one of its own. */
-  readonly masker?: Masker;
+  readonly masker?: Masker | undefined;
   /** Interrupts the running step; teardown still runs. */
   readonly signal: AbortSignal;
   readonly emit: (event: RunEvent) => void;
   /** After a step that did not pass, run those that do not depend on it. Default: skip the rest of the page. */
-  readonly keepGoing?: boolean;
+  readonly keepGoing?: boolean | undefined;
   /** Hook that decides about each of the page's steps. Default: run all until one does not pass. */
   readonly lead?: StepController;
   /** Keeps the journal of a run without `lead`. Default: none. */
@@ -85,13 +87,13 @@ export interface RunbookContext {
   /** Those of the run that this one continues or undoes. Default: none. */
   readonly earlierChanges?: readonly Change[];
   /** Reports the output of steps that pass, too. Default false. */
-  readonly keepsOutput?: boolean;
+  readonly keepsOutput?: boolean | undefined;
   /** Reports get examples for the site. Default false. */
   readonly keepsExamples?: boolean;
   /** Reports of tests get a trace for the record, with or without the output of the steps. Default: they get none. */
   readonly tracing?: 'output' | 'digests' | undefined;
   /** Asked before each of the page's steps in a run without `lead`. Without either, no step runs that needs a confirmation. */
-  readonly gate?: StepGate;
+  readonly gate?: StepGate | undefined;
   /** Wraps each phase that is not skipped. Default: none. */
   readonly aroundPhase?: PhaseHook | undefined;
   /** Asked before each Teardown. Default: all run. */
@@ -99,7 +101,7 @@ export interface RunbookContext {
   /** The run fails if its scenario ends worse than this. Default: any end that the scenario accepts will do. */
   readonly recordedEnds?: readonly RecordedEnd[] | undefined;
   /** Hook after every step, including those of the fixture; may replace the verdict. Default: none. */
-  readonly settle?: AfterStepHook;
+  readonly settle?: AfterStepHook | undefined;
 }
 
 export interface RunbookResult {

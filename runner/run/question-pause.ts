@@ -1,14 +1,14 @@
 // While a person is asked, nothing else may be printed: the progress line would erase the question.
 import type { RunEvent } from '../model/event.ts';
-import type { StepGate } from './context.ts';
+import type { Alone } from './context.ts';
 
-export function pauseForQuestions(
-  emit: (event: RunEvent) => void,
-  gate: StepGate | undefined,
-): { readonly emit: typeof emit; readonly gate: StepGate | undefined } {
+export function pauseForQuestions(emit: (event: RunEvent) => void): {
+  readonly emit: typeof emit;
+  readonly alone: Alone;
+} {
   let held: RunEvent[] | undefined;
   let last: Promise<unknown> = Promise.resolve();
-  const alone = <T>(ask: () => Promise<T>): Promise<T> => {
+  const alone: Alone = (ask) => {
     const answer = last.then(async () => {
       const events: RunEvent[] = [];
       held = events;
@@ -27,6 +27,6 @@ export function pauseForQuestions(
       if (held === undefined) emit(event);
       else if (event.kind !== 'run-progressed') held.push(event);
     },
-    gate: gate && ((visit) => gate({ ...visit, alone })),
+    alone,
   };
 }

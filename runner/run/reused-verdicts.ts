@@ -11,17 +11,15 @@ import { estimateOfRun } from './estimate.ts';
 import { describeStep, reportRow } from './step-report.ts';
 import { RunValues } from './values/values.ts';
 
-export interface RunRecord {
+interface ReusableRuns {
   /** Returns the report of an earlier run that still holds, if the caller wants to reuse verdicts. */
-  readonly findPass?: ((plan: Plan) => RunbookReport | undefined) | undefined;
-  /** Resolves to the report with the inputs of its run. */
-  readonly keep: (plan: Plan, report: RunbookReport) => Promise<RunbookReport>;
+  readonly findPass: (plan: Plan) => RunbookReport | undefined;
+  readonly listEnds: (plan: Plan) => readonly RecordedEnd[];
 }
 
 interface ReuseOptions {
-  readonly record?: RunRecord | undefined;
-  readonly env: Record<string, string>;
-  readonly recordedEndsOf?: ((plan: Plan) => readonly RecordedEnd[]) | undefined;
+  readonly record: ReusableRuns | undefined;
+  readonly env: Readonly<Record<string, string>>;
 }
 
 /** A pass at the first try, with nothing to remark: a remark would name lines that may have moved since. */
@@ -35,13 +33,13 @@ export function isReusable({ outcome, flaky, reason, steps }: RunbookReport): bo
 /** The kept report with the titles and lines that the page has now. Undefined, without events, if there is none. */
 export function reuseVerdict(
   plan: Plan,
-  { record, env, recordedEndsOf }: ReuseOptions,
+  { record, env }: ReuseOptions,
   emit: (event: RunEvent) => void,
 ): RunbookReport | undefined {
-  const kept = record?.findPass?.(plan);
+  const kept = record?.findPass(plan);
   if (kept === undefined || !isReusable(kept)) return undefined;
   // The record may have got a better end since.
-  if (holdToRecord(kept, recordedEndsOf?.(plan) ?? []).outcome !== 'pass') return undefined;
+  if (holdToRecord(kept, record?.listEnds(plan) ?? []).outcome !== 'pass') return undefined;
   const steps = kept.steps.flatMap((step) => refreshed(step, plan) ?? []);
   if (steps.length !== kept.steps.length) return undefined;
   const { handOver, estimate: _, unmarkedBlocks: __, ...unplaced } = kept;

@@ -15,6 +15,7 @@ import { LastAttempts, type StepResult } from './after-step.ts';
 import type { RunbookContext } from './context.ts';
 import type { BackgroundJobs } from './shells/background-jobs.ts';
 import { refuseCallersSsh } from './shells/callers-ssh.ts';
+import { refuseLargeValue } from './shells/large-values.ts';
 import type { RanStep } from './step-controller.ts';
 import { joinRawStreams, reportAttempt, reportExample, reportExecution } from './step-report.ts';
 import type { StepEnd } from './stop-rule.ts';
@@ -64,6 +65,7 @@ export async function runInShell(
   const guarded = step.language === 'shell' ? step : inShell;
   const refusal =
     refuseCallersSsh(plan, { phase, step }, values.fixture) ??
+    refuseLargeValue(step, variables) ??
     (await values.guard.refuse(phase, guarded, variables, session));
   if (refusal !== undefined) return refuseStep(run, { phase, step }, refusal, session);
   const executed = await executeStep(inShell, {

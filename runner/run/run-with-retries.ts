@@ -8,7 +8,6 @@ import { routedSteps } from '../model/route.ts';
 import { type Outcome, worstOutcome } from '../model/verdict.ts';
 import type { PlanRunner, RunbookContext, RunbookResult } from './context.ts';
 import { describeRun } from './describe-run.ts';
-import { runPlan } from './run-plan.ts';
 import { reportNotRun } from './step-report.ts';
 import { timestamp } from './timestamp.ts';
 import { RunValues } from './values/values.ts';
@@ -18,7 +17,7 @@ export async function runWithRetries(
   plan: Plan,
   retries: number,
   context: RunbookContext,
-  runOnce: PlanRunner = runPlan,
+  runOnce: PlanRunner,
 ): Promise<RunbookResult> {
   const bad: RunbookReport[] = [];
   for (;;) {

@@ -3,7 +3,6 @@
 import { availableParallelism } from 'node:os';
 import type { RunEvent } from '../model/event.ts';
 import type { Plan } from '../model/plan.ts';
-import type { RecordedEnd } from '../model/recorded-end.ts';
 import {
   type ChangeReport,
   judgeWithChanges,
@@ -11,11 +10,9 @@ import {
   type RunReport,
 } from '../model/report.ts';
 import { removeStaleRuns } from '../shell/run-folder.ts';
-import type { AfterStepHook } from './after-step.ts';
-import type { PhaseHook, PlanRunner, RunbookContext, StepGate, TeardownHook } from './context.ts';
+import type { Alone, RunbookContext, RunbookResult } from './context.ts';
 import { pauseForQuestions } from './question-pause.ts';
-import { type RunRecord, reuseVerdict } from './reused-verdicts.ts';
-import { isBad, reportPlanNotRun, runWithRetries } from './run-with-retries.ts';
+import { isBad, reportPlanNotRun } from './run-with-retries.ts';
 import { createEventQueue } from './schedule/event-queue.ts';
 import { expectedDuration } from './schedule/expected-duration.ts';
 import { lookAtProcessors } from './schedule/host-pressure.ts';
@@ -26,7 +23,7 @@ import { timestamp } from './timestamp.ts';
 import { countSkipReasons, countTotals } from './totals.ts';
 import { toProve, unproved } from './unproved.ts';
 
-export interface RunOptions {
+export interface Schedule {
   /** The caller's environment. A test gets only a few fixed variables of it, and those that its plan names in `passEnv`. */
   readonly env: Readonly<Record<string, string>>;
   /** When it aborts, running steps are interrupted, teardown runs, and the run ends. */
@@ -42,12 +39,8 @@ export interface RunOptions {
   readonly durationOf?: (plan: Plan) => number | undefined;
   /** Interval of progress events, which are also emitted after every runbook. Default: none. */
   readonly progressEveryMs?: number;
-  /** Maximum number of additional runs for a runbook that does not pass. Default 0. */
-  readonly retries?: number;
   /** Starts no further runbook after one did not pass; running ones are completed. Default false. */
   readonly bail?: boolean;
-  /** Runs the steps of a page that do not depend on the one that did not pass. Default false. */
-  readonly keepGoing?: boolean;
   /** Starts the plans in their order, and none that would end after this many milliseconds. The first always starts. Default: no limit. */
   readonly budgetMs?: number | undefined;
   /** How many of the first plans start in any case. The budget begins after them. Default 0. */
@@ -58,26 +51,17 @@ export interface RunOptions {
   readonly shard?: { readonly index: number; readonly of: number };
   /** Pages that cannot run, which the report names as errors. Default: none. */
   readonly wrong?: readonly { readonly plan: Plan; readonly reason: string }[];
-  /** Gets each run as it ends, and may know a pass that need not be repeated. Default: nothing is recorded. */
-  readonly record?: RunRecord | undefined;
-  /** Asked before each step of a page. Without it, no step runs that the target's policy wants confirmed. */
-  readonly gate?: StepGate | undefined;
-  /** Runs each plan. Default: `runPlan`, which takes no lock and writes no journal. */
-  readonly runPlan?: PlanRunner | undefined;
-  /** Reports the output of steps that pass, too. Default false. */
-  readonly keepsOutput?: boolean;
-  /** Reports get examples for the site. Default false. */
-  readonly keepsExamples?: boolean;
-  /** Reports of tests get a trace for the record, with or without the output of the steps. Default: they get none. */
-  readonly tracing?: RunbookContext['tracing'];
-  /** Wraps each phase that is not skipped. Default: none. */
-  readonly aroundPhase?: PhaseHook | undefined;
-  /** Asked before each Teardown. Default: all run. */
-  readonly deferTeardown?: TeardownHook | undefined;
-  /** Returns the ends that a plan's scenario has on record. A worse end fails. Default: none. */
-  readonly recordedEndsOf?: ((plan: Plan) => readonly RecordedEnd[]) | undefined;
-  /** Returns the hook that runs after each step of a plan. Default: none. */
-  readonly settleFor?: (plan: Plan) => AfterStepHook;
+}
+
+/** Runs the plans that the schedule starts. */
+export interface Executor {
+  /** Returns the report of an earlier run that stands in for the plan, after it has emitted its events. */
+  readonly reuse: (plan: Plan, emit: RunbookContext['emit']) => RunbookReport | undefined;
+  /** Emits all events of the run, of which `runbook-finished` is the last. */
+  readonly run: (
+    plan: Plan,
+    listener: Pick<RunbookContext, 'emit' | 'signal'> & { readonly alone: Alone },
+  ) => Promise<RunbookResult>;
 }
 
 /**
@@ -86,9 +70,10 @@ export interface RunOptions {
  * `plans`. The last event is `run-finished` with the report. If the consumer stops early, the run is interrupted, and
  * teardown completes before the iterator returns.
  */
-export async function* runRunbooks(
+export async function* scheduleRuns(
   plans: readonly Plan[],
-  options: RunOptions,
+  options: Schedule,
+  executor: Executor,
 ): AsyncGenerator<RunEvent, void, void> {
   const queue = createEventQueue<RunEvent>();
   // Cheaper at the start than `AbortSignal.any`.
@@ -97,7 +82,7 @@ export async function* runRunbooks(
   const forward = (): void => stop.abort(options.signal.reason);
   if (options.signal.aborted) forward();
   options.signal.addEventListener('abort', forward);
-  const work = runAll(plans, { ...options, signal }, (event) => queue.push(event)).then(
+  const work = runAll(plans, { ...options, signal }, executor, (event) => queue.push(event)).then(
     () => queue.close(),
     (error: unknown) => queue.close(error),
   );
@@ -112,7 +97,8 @@ export async function* runRunbooks(
 
 async function runAll(
   plans: readonly Plan[],
-  options: RunOptions,
+  options: Schedule,
+  executor: Executor,
   emit: (event: RunEvent) => void,
 ): Promise<void> {
   const startedAt = timestamp();
@@ -122,9 +108,9 @@ async function runAll(
   const wrong = (options.wrong ?? []).map(({ plan, reason }) =>
     reportPlanNotRun(plan, 'error', reason, emit),
   );
-  const reused = plans.map((plan) => reuseVerdict(plan, options, emit));
+  const reused = plans.map((plan) => executor.reuse(plan, emit));
   const left = plans.filter((_, index) => reused[index] === undefined);
-  const { runbooks: ran, bash } = await runEach(left, options, emit);
+  const { runbooks: ran, bash } = await runEach(left, options, executor, emit);
   const executed = [...ran];
   const runbooks = [...wrong, ...reused.flatMap((report) => report ?? executed.shift() ?? [])];
   const target = plans.find((plan) => plan.target !== undefined)?.target?.name;
@@ -175,11 +161,12 @@ interface EachResult {
 
 async function runEach(
   plans: readonly Plan[],
-  options: RunOptions,
+  options: Schedule,
+  executor: Executor,
   emitNow: (event: RunEvent) => void,
 ): Promise<EachResult> {
-  const { emit, gate } = pauseForQuestions(emitNow, options.gate);
-  const { env, signal, retries = 0, bail = false, keepGoing = false, settleFor } = options;
+  const { emit, alone } = pauseForQuestions(emitNow);
+  const { signal, bail = false } = options;
   const lanes = createOrderedEmitter(emit);
   const runbooks: RunbookReport[] = [];
   let bash = '';
@@ -197,23 +184,8 @@ async function runEach(
     } else if (stopReason !== undefined) {
       runbooks[index] = reportPlanNotRun(plan, 'skip', stopReason, say);
     } else {
-      const settle = settleFor?.(plan);
-      const context = {
-        env,
-        signal,
-        keepGoing,
-        emit: say,
-        tracing: options.tracing,
-        aroundPhase: options.aroundPhase,
-        deferTeardown: options.deferTeardown,
-        recordedEnds: options.recordedEndsOf?.(plan),
-        ...(settle && { settle }),
-        ...(gate && { gate }),
-        ...(options.keepsOutput && { keepsOutput: true }),
-        ...(options.keepsExamples && { keepsExamples: true }),
-      };
-      const result = await runWithRetries(plan, retries, context, options.runPlan);
-      runbooks[index] = (await options.record?.keep(plan, result.report)) ?? result.report;
+      const result = await executor.run(plan, { signal, emit: say, alone });
+      runbooks[index] = result.report;
       bash ||= result.bash;
       if (bail && isBad(result.report.outcome)) {
         stopReason = `\`${result.report.file}\` did not pass, so the run stopped (\`--bail\`)`;
@@ -235,7 +207,7 @@ async function runEach(
 /** Returns a function that says whether the plan with that index may start now. */
 function createBudget(
   expected: readonly number[],
-  { budgetMs = Number.POSITIVE_INFINITY, required = 0 }: RunOptions,
+  { budgetMs = Number.POSITIVE_INFINITY, required = 0 }: Schedule,
 ): (index: number) => boolean {
   let endsAt = Number.POSITIVE_INFINITY;
   return (index) => {
@@ -251,7 +223,7 @@ interface Queued {
 }
 
 /** The order of the plans, and how many run in parallel. */
-function schedule(plans: readonly Plan[], { jobs = 1, durationOf, budgetMs }: RunOptions) {
+function schedule(plans: readonly Plan[], { jobs = 1, durationOf, budgetMs }: Schedule) {
   const expected = plans.map((plan) => durationOf?.(plan) ?? expectedDuration(plan));
   const queue = plans.map((plan, index): Queued => ({ plan, index }));
   if (jobs !== 'auto') return { queue, most: jobs, expected };
@@ -264,7 +236,7 @@ function schedule(plans: readonly Plan[], { jobs = 1, durationOf, budgetMs }: Ru
 
 function followProgress(
   expected: readonly number[],
-  { progressEveryMs: everyMs, budgetMs }: RunOptions,
+  { progressEveryMs: everyMs, budgetMs }: Schedule,
   emit: (event: RunEvent) => void,
 ) {
   // With a budget, it is not known how many of the plans will run.

@@ -87,7 +87,7 @@ export function repeatableStepLine(code: string): string {
 }
 
 /** Longest value in the environment, in bytes. Linux starts no program with one of 128 KiB. */
-const exportedBytesMax = 100_000;
+export const exportedBytesMax = 100_000;
 
 /** Sets and exports variables; precedes a step on the same line. Large ones stay variables of the shell. */
 export function exportText(variables: Readonly<Record<string, string>>): string {

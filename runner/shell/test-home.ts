@@ -17,6 +17,20 @@ export const toolFolders: Readonly<Record<string, string>> = {
   GOMODCACHE: 'go/pkg/mod',
 };
 
+/** Nothing listens on this port. */
+const nowhere = '127.0.0.1:1';
+
+/** On a cloud's host, its tools and libraries would ask the metadata server for the role of that host. */
+const withoutCloudRoles = {
+  AWS_EC2_METADATA_DISABLED: 'true',
+  GCE_METADATA_HOST: nowhere,
+  GCE_METADATA_ROOT: nowhere,
+  GCE_METADATA_IP: nowhere,
+  AZURE_POD_IDENTITY_AUTHORITY_HOST: `http://${nowhere}`,
+  // This leaves the managed identity out of `DefaultAzureCredential`.
+  AZURE_TOKEN_CREDENTIALS: 'dev',
+};
+
 /** With it, asdf and mise choose the version of a program. */
 const versionsFile = '.tool-versions';
 
@@ -40,7 +54,8 @@ export function provideHome(home: string, callersHome: string): Readonly<Record<
     PGSSLKEY: join(home, '.postgresql/postgresql.key'),
     // Kerberos finds the caller's tickets by the id of the account.
     KRB5CCNAME: `FILE:${join(home, '.krb5cc')}`,
-    // On EC2, the tools of AWS would take the role of the host.
-    AWS_EC2_METADATA_DISABLED: 'true',
+    // Java takes the home folder from the list of accounts too.
+    JAVA_TOOL_OPTIONS: `-Duser.home="${home}"`,
+    ...withoutCloudRoles,
   };
 }

@@ -66,7 +66,9 @@ const opsLayers = [
 /** The folders of `runner/`, from the top. Each may import those that follow it. */
 const runnerLayers = [
   'cli',
-  'incident',
+  'incident/diagnose',
+  'engine',
+  'incident/(?:live|log|screens)',
   'project',
   'results',
   'run',
@@ -234,12 +236,20 @@ export default {
       to: { path: folder('test') },
     },
     ...runnerLayers.slice(1).map((layer, index) => ({
-      name: `runner-${layer}-imports-downwards`,
+      name: `runner-${layer.split('/')[0]}-imports-downwards`,
       comment: `The order is ${runnerLayers.join(' → ')}. Move the shared code down, or pass it in.`,
       severity: 'error',
       from: { path: folder(`runner/${layer}`) },
       to: { path: `^runner/(${runnerLayers.slice(0, index + 1).join('|')})/` },
     })),
+    {
+      name: 'runner-engine-has-one-entrance',
+      comment:
+        'A plan that is run past runner/engine/ has no lock, journal or record. Give it to `Engine.run`.',
+      severity: 'error',
+      from: { pathNot: '^(runner/engine|test)/' },
+      to: { path: '^runner/run/(run|run-plan)\\.ts$' },
+    },
     {
       name: 'runner-replay-runs-in-a-browser',
       comment:

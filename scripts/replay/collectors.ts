@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { globSync, readFileSync } from 'node:fs';
 import { transformSync } from 'esbuild';
+import { secretFilePattern } from '../../runner/mask/secrets.ts';
 
 /** All that stands between a host or a node and the saved facts. */
 export const collectorPatterns = [
@@ -26,7 +27,7 @@ function stripSource(file: string, source: string): string {
 export function digestCollectors(
   readSource: (file: string) => string = (file) => readFileSync(file, 'utf8'),
 ): string {
-  const hash = createHash('sha256');
+  const hash = createHash('sha256').update(secretFilePattern);
   for (const file of globSync(collectorPatterns).sort())
     hash.update(stripSource(file, readSource(file)));
   return hash.digest('hex').slice(0, 16);

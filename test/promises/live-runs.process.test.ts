@@ -1,10 +1,12 @@
 // Promise 2, for live runs: whoever gives the orders, the page is checked and locked, the journal is true, and the changes
 // that are in effect can be taken back.
+
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { createProgram } from '../../runner/cli/program.ts';
+import { readLocalRecord } from '../../runner/results/files/local-record.ts';
 import type { Io } from '../../runner/system/io.ts';
 import { journalPath } from '../runner/cli/commands/guide/guide-page.ts';
 import { approve, connect } from '../runner/cli/commands/mcp/assistant.ts';
@@ -42,7 +44,7 @@ const guide = (folder: string, words: readonly string[]) =>
     /^y.run/.test(prompt) ? 'y' : undefined,
   );
 
-const ways: Record<string, Way> = {
+const commands: Record<string, Way> = {
   run: call('run'),
   update: call('update'),
   vacuity: call('vacuity'),
@@ -78,6 +80,14 @@ const ways: Record<string, Way> = {
   },
 };
 
+const useLibrary = async (cwd: string, ...target: string[]) => {
+  const program = join(import.meta.dirname, 'library-run.ts');
+  const options = { cwd, env: cliEnvironment, extendEnv: false, all: true, reject: false } as const;
+  return (await execa(node, [program, ...target], options)).all;
+};
+
+const ways = { ...commands, 'the library': useLibrary };
+
 /** Starts a run that has made its change, and waits at its next step until the file `go` exists. */
 async function holdPage(folder: string, target = 'here') {
   const child = startCli(folder, ['run', 'a.md', '--target', target], {
@@ -105,7 +115,13 @@ test('every command that takes a target is tried', () => {
     .filter(({ options }) => options.some(({ long }) => long === '--target'))
     .map((command) => command.name());
   // The first executes nothing, and the second only read-only steps.
-  expect(withTarget.toSorted()).toEqual([...Object.keys(ways), 'plan', 'receive'].toSorted());
+  expect(withTarget.toSorted()).toEqual([...Object.keys(commands), 'plan', 'receive'].toSorted());
+});
+
+test('the library puts a test into the record', async () => {
+  const { folder } = await livePage(check('look', 'fine'));
+  expect(await useLibrary(folder)).toMatch(/^pass/);
+  expect(readLocalRecord(folder)).toMatchObject([{ file: 'a.md', outcome: 'pass' }]);
 });
 
 describe.each(Object.entries(ways))('%s', (_, way) => {
@@ -157,7 +173,7 @@ describe.each(Object.entries(ways))('%s', (_, way) => {
 test('a run that is killed blocks nobody, and the next one learns what it has left', async () => {
   const { folder, effects } = await livePage(pause + waiting);
   const { child } = await holdPage(folder);
-  await expect.poll(() => readPostMortem(folder), patience).toContain('run `wait`');
+  await expect.poll(() => readPostMortem(folder), patience).toContain('Started `wait`');
   child.kill('SIGKILL');
   await child;
   expect(await readPostMortem(folder)).toMatch(

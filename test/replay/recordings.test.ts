@@ -19,12 +19,13 @@ const equivalentCollectors: Record<string, readonly string[]> = {
   // volume that `runbook-doctor --measure` names. They also drop a warning of nft, which some recordings have as a rule.
   // They also add sections about a start that systemd holds back and about network shares, without which a recording
   // reads as before, and they watch a bad minute to its end.
-  // They send hosts the same bytes as those with the last of these digests.
-  '1d85f7079ff86da0': [
+  // They send hosts the same commands as those with the last two of these digests, with one assignment further up.
+  '7865465bb93f94b5': [
     'aab47398856ecd9d',
     '145e014653c41e7e',
     'dcab53c456fec2f5',
     '0e2a768858274d99',
+    '1d85f7079ff86da0',
   ],
 };
 

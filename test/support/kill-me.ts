@@ -1,7 +1,8 @@
 // A runner that a test kills: runs the given steps in a page of its own, on a fixture if a prefix is given.
-import { runRunbooks } from '../../runner/run/run.ts';
+
 import { currentEnvironment } from './current-environment.ts';
 import { sketchPlan } from './plan-literals.ts';
+import { runBare } from './run-bare.ts';
 
 const plan = sketchPlan({
   setup: ['true'],
@@ -13,6 +14,6 @@ const options = {
   signal: new AbortController().signal,
   environment: {},
 };
-for await (const event of runRunbooks([{ ...plan, passEnv: ['KILL_TEST_MARK'] }], options)) {
+for await (const event of runBare([{ ...plan, passEnv: ['KILL_TEST_MARK'] }], options)) {
   if (event.kind === 'run-finished') process.exitCode = event.report.outcome === 'pass' ? 0 : 1;
 }

@@ -3,9 +3,9 @@ import type { RunEvent } from '../../runner/model/event.ts';
 import type { Expectation, Placeholder } from '../../runner/model/expectation.ts';
 import type { Plan } from '../../runner/model/plan.ts';
 import type { RunbookReport, RunReport } from '../../runner/model/report.ts';
-import { type RunOptions, runRunbooks } from '../../runner/run/run.ts';
 import { currentEnvironment } from './current-environment.ts';
 import { lineSpan, type PlanSketch, sketchPlan } from './plan-literals.ts';
+import { type BareOptions, runBare } from './run-bare.ts';
 
 export interface Ran {
   readonly events: readonly RunEvent[];
@@ -16,7 +16,7 @@ export async function runSketches(
   sketches: readonly PlanSketch[],
   signal: AbortSignal = new AbortController().signal,
   onEvent: (event: RunEvent) => void = () => undefined,
-  more: Partial<RunOptions> = {},
+  more: Partial<BareOptions> = {},
 ): Promise<Ran> {
   return runPlans(sketches.map(sketchPlan), signal, onEvent, more);
 }
@@ -25,11 +25,11 @@ export async function runPlans(
   plans: readonly Plan[],
   signal: AbortSignal = new AbortController().signal,
   onEvent: (event: RunEvent) => void = () => undefined,
-  more: Partial<RunOptions> = {},
+  more: Partial<BareOptions> = {},
 ): Promise<Ran> {
   const events: RunEvent[] = [];
   const options = { env: currentEnvironment(), signal, environment: { os: 'test' }, ...more };
-  for await (const event of runRunbooks(plans, options)) {
+  for await (const event of runBare(plans, options)) {
     events.push(event);
     onEvent(event);
   }

@@ -1,5 +1,7 @@
 // An inquiry is one run of a page in which only steps marked read-only execute, whatever the target's policy allows.
 
+import { Engine } from '../../engine/engine.ts';
+import type { Diagnosis as DiagnosisLead } from '../../engine/lead.ts';
 import { UserError } from '../../errors.ts';
 import { maskRunbookReport } from '../../mask/mask-report.ts';
 import type { Masker } from '../../mask/masker.ts';
@@ -7,10 +9,8 @@ import { maskerOf } from '../../mask/plan-masker.ts';
 import type { RunEvent } from '../../model/event.ts';
 import { isImported } from '../../model/imported.ts';
 import { allSteps } from '../../model/outline.ts';
-import { isTeardown, type Plan } from '../../model/plan.ts';
+import type { Plan } from '../../model/plan.ts';
 import type { RunbookReport, StepReport } from '../../model/report.ts';
-import type { Step } from '../../model/runbook.ts';
-import { classOf, describeClass } from '../../model/step-class.ts';
 import { exportedNames } from '../../model/step-variables.ts';
 import { usedNames } from '../../model/used-names.ts';
 import { type PlanOptions, planRun, planRuns } from '../../plan/plan-run.ts';
@@ -22,9 +22,8 @@ import { refuseLabelsAsCode } from '../../project/runs/refuse-labels.ts';
 import { refuseProblems } from '../../project/runs/refuse-runs.ts';
 import { safeLine } from '../../results/report/safe-lines.ts';
 import type { AfterStepHook } from '../../run/after-step.ts';
-import type { StepGate } from '../../run/context.ts';
+import type { GateVisit, StepGate } from '../../run/context.ts';
 import { describeRun } from '../../run/describe-run.ts';
-import { runPlan } from '../../run/run-plan.ts';
 import { reportNotRun } from '../../run/step-report.ts';
 import { timestamp } from '../../run/timestamp.ts';
 import type { Diagnosis, NextValues, Values } from './diagnosis.ts';
@@ -34,14 +33,11 @@ import { findMissingValue, omitMissingValues } from './missing-values.ts';
 import { createAlertMasker, type Project } from './project.ts';
 import { withholdNextStep } from './withhold-next-step.ts';
 
-export function isReadOnly(step: Step): boolean {
-  return classOf(step) === 'read-only' && !step.isByHand;
-}
-
 export class Inquiry {
   readonly incident: AlertGroup;
   readonly planning: PlanOptions;
   readonly plan: Plan;
+  readonly lead: DiagnosisLead;
   readonly #project: Project;
   /** The parameters for which the alert has no value. */
   readonly #missing: readonly string[];
@@ -71,7 +67,7 @@ export class Inquiry {
     refuseProblems(planRuns(page, undefined, this.planning).problems);
     const alertName = hidesAlertName ? undefined : this.planning.labels?.['alertname'];
     this.plan = {
-      ...withHarmlessTeardown(planRun(page, undefined, this.planning)),
+      ...planRun(page, undefined, this.planning),
       ...(alertName !== undefined && { alertName }),
     };
     refuseShellSyntax(this.plan);
@@ -81,16 +77,26 @@ export class Inquiry {
     this.#values = this.plan.parameters;
     const ofAlert = createAlertMasker(project, this.planning.labels ?? {});
     this.#masker = maskerOf(this.plan, project.env, ofAlert);
+    this.lead = {
+      kind: 'diagnosis',
+      notice: this.#notice,
+      gate: this.#gate,
+      settle: this.#settle,
+      masker: this.#masker,
+    };
   }
 
-  /** The runner asks this before each step. It returns the reason to stop there, or undefined if the step may run. */
-  readonly gate: StepGate = async ({ phase, step, values, read }) => {
+  /** Keeps the values with which the next step would run. */
+  readonly #notice = async ({ step, values, read }: GateVisit): Promise<void> => {
     this.#next = {
       values,
       shell: await read([...new Set(['PWD', ...usedNames(step), ...this.#exported])]),
     };
     if (step.language === 'shell') this.#exported.push(...exportedNames(step.code));
-    if (!isReadOnly(step)) return `Step \`${step.id}\` is ${describeClass(step)}, not read-only`;
+  };
+
+  /** Returns the reason to stop at a read-only step, or undefined if it may run. */
+  readonly #gate: StepGate = async ({ phase, step }) => {
     const lacking = findMissingValue(step, this.#missing);
     if (lacking)
       return `Step \`${step.id}\` needs \`${lacking}\`, for which the alert has no value`;
@@ -99,7 +105,7 @@ export class Inquiry {
   };
 
   /** Keeps the values that are known after each step, for a diagnosis that is cut short. */
-  readonly settle: AfterStepHook = (tried) => {
+  readonly #settle: AfterStepHook = (tried) => {
     const { phase, variables, verdict } = tried;
     this.#values = { ...variables, ...verdict.captured };
     const { runbook } = this.plan;
@@ -114,16 +120,9 @@ export class Inquiry {
       this.#finished.push(event.report);
       this.#running = undefined;
     };
-    const { gate, settle } = this;
-    const { report } = await runPlan(this.plan, {
-      env: this.#project.env,
-      masker: this.#masker,
-      signal,
-      emit,
-      gate,
-      settle,
-      keepsOutput: true,
-    });
+    const { opened, env, io } = this.#project;
+    await using engine = new Engine({ opened, plans: [this.plan], env, io });
+    const { report } = await engine.run(this.plan, this.lead, { signal, emit });
     return await this.describe(signal.aborted ? undefined : report);
   }
 
@@ -194,12 +193,4 @@ function refuseOtherSystem({ subject }: AlertGroup, { opened, planning }: Projec
       'send it to a receiver with the right `--target`',
     );
   }
-}
-
-/** Takes the changes out of Teardown, because the gate is not asked about its steps. */
-function withHarmlessTeardown(plan: Plan): Plan {
-  const phases = plan.phases.map((phase) =>
-    isTeardown(phase) ? { ...phase, steps: phase.steps.filter(isReadOnly) } : phase,
-  );
-  return { ...plan, phases: phases.filter(({ steps }) => steps.length > 0) };
 }

@@ -16,6 +16,7 @@ export interface Project extends AlertPages {
   readonly planning: PlanOptions;
   readonly env: Values;
   readonly cwd: string;
+  readonly io: Io;
   /** Values to mask that no step gets. */
   readonly secrets: readonly string[];
 }
@@ -32,6 +33,7 @@ export async function openProject(
     planning: { ...planning, isLive: true },
     env: environmentOf(pages.opened, io),
     cwd: io.cwd,
+    io,
     secrets: [],
   };
 }

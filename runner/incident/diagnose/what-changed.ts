@@ -1,5 +1,7 @@
 // Runs the step that the config names in `whatChanged`, apart from the rest of its page.
+
 import { resolve } from 'node:path';
+import { isReadOnly } from '../../engine/read-only.ts';
 import { isUserError, UserError } from '../../errors.ts';
 import { allSteps } from '../../model/outline.ts';
 import type { StepReport } from '../../model/report.ts';
@@ -7,7 +9,7 @@ import type { Runbook, Step } from '../../model/runbook.ts';
 import { alertVariable } from '../../model/scenario.ts';
 import { usedNames } from '../../model/used-names.ts';
 import type { AlertGroup } from './incidents.ts';
-import { Inquiry, isReadOnly } from './inquiry.ts';
+import { Inquiry } from './inquiry.ts';
 import { maskText, type Project } from './project.ts';
 
 /** Returns the step's page, without any other step. Throws if the config names no read-only step. */

@@ -149,11 +149,12 @@ function writeCommand(
   return `    ${words.join(' ')}`;
 }
 
-/** Returns undefined if the config does not say where a site with our plugin publishes the page. */
+/** Returns undefined if it is not known where a site with our plugin publishes the page. The library's runs lack its text. */
 async function linkJournal(
   { plan: { runbook }, opened, io }: LiveRequest,
   journal: StoredJournal,
 ): Promise<string | undefined> {
+  if (!opened.sources.has(runbook.file)) return undefined;
   const { alerts } = opened.settings.config;
   const url = findPageUrl(runbook, opened, io.cwd);
   if (!url || (alerts && 'generator' in alerts && alerts.generator !== 'starlight'))

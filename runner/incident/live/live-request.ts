@@ -1,4 +1,4 @@
-// What a command asks for when it begins a live run.
+// What the engine asks for when it begins a live run.
 import type { Plan } from '../../model/plan.ts';
 import type { OpenedPages, PageOptions } from '../../project/pages/open-pages.ts';
 import type { Io } from '../../system/io.ts';
@@ -16,6 +16,8 @@ export interface LiveOptions extends Pick<PageOptions, 'config'> {
 export interface LiveRequest {
   readonly plan: Plan;
   readonly opened: OpenedPages;
+  /** The variables of the shells. */
+  readonly env: Readonly<Record<string, string>>;
   readonly lead: 'person' | 'assistant' | 'nobody';
   /** The name of the target, or else that of the local shell or the fixture. */
   readonly place: string;

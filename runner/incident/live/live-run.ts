@@ -7,7 +7,6 @@ import { shortestSecret } from '../../model/parameter-value.ts';
 import { mayChange, type Plan } from '../../model/plan.ts';
 import type { Step } from '../../model/runbook.ts';
 import { classOf, isChange } from '../../model/step-class.ts';
-import { environmentOf } from '../../project/runs/prepare-runs.ts';
 import { safeLine } from '../../results/report/safe-lines.ts';
 import { describeRefusal, findRefusedStep } from '../../run/consent.ts';
 import { listPageSteps } from '../../run/values/injection-guard.ts';
@@ -37,7 +36,6 @@ export class LiveRun {
   readonly recorder: JournalRecorder;
   /** The steps of the page itself, in run order. */
   readonly steps: readonly Step[];
-  hasEnded = false;
   readonly #request: LiveRequest;
   readonly #announcer: Announcer | undefined;
   readonly #locks: RunLocks | undefined;
@@ -46,8 +44,8 @@ export class LiveRun {
 
   /** Throws a `UserError` if somebody else is running the page on the target. */
   static async begin(request: LiveRequest): Promise<LiveRun> {
-    const { plan, opened, lead, io } = request;
-    const masker = maskerOf(plan, environmentOf(opened, io));
+    const { plan, env, lead, io } = request;
+    const masker = maskerOf(plan, env);
     const own = witnessOf(plan, io);
     const witness = lead === 'assistant' ? { ...own, who: `assistant of ${own.who}` } : own;
     // A page that only reads needs no lock.
@@ -98,7 +96,7 @@ export class LiveRun {
       briefer: this.briefer,
       isLed: lead !== 'nobody',
       privateValues: options.fixture ? undefined : this.#privateValues,
-      env: { ...environmentOf(request.opened, io), ...plan.target?.env },
+      env: { ...request.env, ...plan.target?.env },
       beforeChange: async ({ phase, step }) => {
         await locks?.hold(phase.file);
         if (mayChange(step, plan)) this.#announcer?.announceStart(step);
@@ -150,7 +148,6 @@ export class LiveRun {
 
   /** Ends the journal and gives up the lock. Resolves to lines about the changes in effect, and about what can be done now. */
   async end(end: LiveEnd): Promise<readonly string[]> {
-    this.hasEnded = true;
     const problems = this.#closeJournal(end);
     if (this.recorder.lacksTeardown)
       problems.push(`The journal \`${this.journal.path}\` had no room for the steps of Teardown.`);

@@ -2,7 +2,6 @@
 import { relative, resolve } from 'node:path';
 import { execa } from 'execa';
 import type { Plan } from '../../model/plan.ts';
-import { environmentOf } from '../../project/runs/prepare-runs.ts';
 import type { Witness } from '../log/entries.ts';
 import type { LiveRequest } from './live-request.ts';
 import { PageLock } from './page-lock.ts';
@@ -32,7 +31,7 @@ export class RunLocks {
   }
 
   async #open(file: string): Promise<PageLock> {
-    const { plan, opened, place, io } = this.#request;
+    const { plan, opened, env, place, io } = this.#request;
     const { folder } = opened.settings;
     const page = relative(folder, resolve(io.cwd, file));
     this.#history ??= identifyHistory(folder);
@@ -45,7 +44,7 @@ export class RunLocks {
         title: plan.route?.pages[file]?.title ?? plan.runbook.title,
         target: place,
         prefix: findLockPrefix(plan),
-        env: { ...environmentOf(opened, io), ...plan.target?.env },
+        env: { ...env, ...plan.target?.env },
         cwd: io.cwd,
         holder: this.#holder,
         signal: io.signal,

@@ -78,7 +78,12 @@ function toPieces(blocks: readonly RootContent[], options: ProseOptions): readon
 }
 
 /** Blocks that continue the preceding *Failure mode* paragraph. */
-const explaining: ReadonlySet<string> = new Set(['list', 'blockquote', 'code']);
+const explaining: ReadonlySet<string> = new Set([
+  'list',
+  'blockquote',
+  'containerDirective',
+  'code',
+]);
 
 function cutAtSteps(
   block: RootContent,

@@ -1,5 +1,7 @@
 // Renders Markdown for a terminal: wrapped and indented, with tables in columns. Hides only comments.
-import type { Code, List, ListItem, PhrasingContent, RootContent, Table } from 'mdast';
+
+import type { Blockquote, Code, List, ListItem, PhrasingContent, RootContent, Table } from 'mdast';
+import type { ContainerDirective } from 'mdast-util-directive';
 import stringWidth from 'string-width';
 import { escapeControls } from '../../model/escape-controls.ts';
 import { type Colors, inlineRuns, plainInline } from './inline.ts';
@@ -44,11 +46,9 @@ export function renderBlock(block: RootContent, options: RenderOptions): readonl
     case 'list':
       return renderList(block, options);
     case 'blockquote':
-      return indent(
-        renderBlocks(block.children, narrower(options, 2)),
-        options.colors.dim('│ '),
-        options.colors.dim('│ '),
-      );
+      return renderQuote(block, options);
+    case 'containerDirective':
+      return renderDirective(block, options);
     case 'code':
       return renderCode(block, options);
     case 'thematicBreak':
@@ -70,6 +70,46 @@ function renderHeading(
   }
   const runs = inlineRuns(content, colors, colors.bold);
   return indent(wrap(runs, { width: width - 2 }), colors.dim('▸ '), '  ') as string[];
+}
+
+/** GitHub writes a callout as a quote that begins with a mark such as `[!WARNING]`. */
+function renderQuote({ children }: Blockquote, options: RenderOptions): readonly Rendered[] {
+  const [first, ...blocks] = children;
+  const [start, ...rest] = first?.type === 'paragraph' ? first.children : [];
+  const mark = start?.type === 'text' ? /^\[!([a-z]+)\]\s*/i.exec(start.value) : null;
+  if (mark === null) return renderAside([], children, options);
+  const text = { type: 'text', value: mark.input.slice(mark[0].length) } as const;
+  const hasText = text.value !== '' || rest.length > 0;
+  const opening = hasText ? [{ type: 'paragraph' as const, children: [text, ...rest] }] : [];
+  return renderAside(nameCallout(mark[1] ?? '', []), [...opening, ...blocks], options);
+}
+
+function renderDirective(
+  { name, children }: ContainerDirective,
+  options: RenderOptions,
+): readonly Rendered[] {
+  const [first, ...rest] = children;
+  if (first?.type === 'paragraph' && first.data?.directiveLabel)
+    return renderAside(nameCallout(name, first.children), rest, options);
+  return renderAside(nameCallout(name, []), children, options);
+}
+
+function nameCallout(kind: string, label: readonly PhrasingContent[]): readonly PhrasingContent[] {
+  const name = kind.charAt(0).toUpperCase() + kind.slice(1).toLowerCase();
+  return [{ type: 'text', value: label.length > 0 ? `${name}: ` : name }, ...label];
+}
+
+/** Puts a bar beside the blocks, and beside their title if they have one. */
+function renderAside(
+  title: readonly PhrasingContent[],
+  blocks: readonly RootContent[],
+  options: RenderOptions,
+): readonly Rendered[] {
+  const { colors } = options;
+  const inside = narrower(options, 2);
+  const heading = title.length > 0 ? wrap(inlineRuns(title, colors, colors.bold), inside) : [];
+  const bar = colors.dim('│ ');
+  return indent([...heading, ...renderBlocks(blocks, inside)], bar, bar);
 }
 
 function renderCells({ children }: Table, { colors, width }: RenderOptions): readonly string[] {

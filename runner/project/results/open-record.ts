@@ -1,24 +1,29 @@
-// Connects a command that runs tests with the records: it keeps each run, and holds scenarios to their recorded ends.
+// Connects the engine with the records: it keeps each run, and holds scenarios to their recorded ends.
+
 import { join, relative } from 'node:path';
-import type { Plan } from '../../model/plan.ts';
+import { isControl, type Plan } from '../../model/plan.ts';
+import type { RecordedEnd } from '../../model/recorded-end.ts';
 import { hasFinished, hasPassed, type RunbookReport } from '../../model/report.ts';
 import { routedSteps } from '../../model/route.ts';
 import type { RunInputs } from '../../model/run-inputs.ts';
 import { listAuditSteps } from '../../model/scenario.ts';
 import { digest } from '../../page/digests.ts';
 import {
+  addLocalControl,
   addToLocalRecord,
   type LocalRun,
   localRecordFolder,
+  readLocalControls,
 } from '../../results/files/local-record.ts';
 import { readRecordedEnds } from '../../results/files/recorded-ends.ts';
+import { nameTestOf } from '../../results/record/edited-pages.ts';
 import { describeInputs, listDifferences, type Surroundings } from '../../results/record/inputs.ts';
-import { holds, type JudgedTest } from '../../results/record/judge.ts';
+import { controlHolds, holds, type JudgedTest } from '../../results/record/judge.ts';
 import { mayCall } from '../../results/record/may-call.ts';
 import { summarizeRuns } from '../../results/record/summarize.ts';
 import { runbookReportSchema } from '../../results/report/report-schema.ts';
+import type { RunbookContext } from '../../run/context.ts';
 import { isReusable } from '../../run/reused-verdicts.ts';
-import type { RunOptions } from '../../run/run.ts';
 import { describeEnvironment } from '../../system/environment.ts';
 import type { Io } from '../../system/io.ts';
 import type { LoadedConfig } from '../config/config.ts';
@@ -27,8 +32,6 @@ import { createLocator, findRecordPlace, judgePlans } from './judge-pages.ts';
 import { type Snapshot, watchSurroundings } from './surroundings.ts';
 
 export interface RecordUse {
-  /** Whether the runs are no whole tests, as with `--step`. Only their failures count then. Default: they are. */
-  readonly isPartial?: boolean;
   readonly acceptEnds?: boolean | undefined;
 }
 
@@ -41,6 +44,8 @@ export class OpenedRecord {
   readonly #before: Snapshot;
   readonly #environment: Readonly<Record<string, string>>;
   readonly #notes = new Set<string>();
+  readonly #listEnds: ((plan: Plan) => readonly RecordedEnd[]) | undefined;
+  #reused: ReadonlyMap<Plan, JudgedTest> = new Map();
   #hasJudged = false;
 
   /** Reads the inputs now, before a run can change them. Runs on a target are no tests, and are never kept. */
@@ -63,64 +68,101 @@ export class OpenedRecord {
     this.#look = look;
     this.#before = look(plans);
     this.#environment = describeEnvironment(io);
+    const { config, folder: root } = settings;
+    // A damaged record is reported now, also if ends are to be accepted.
+    if (config.record !== undefined && plans.some(({ scenario }) => scenario))
+      this.#listEnds = readRecordedEnds(config.record, { root, cwd: io.cwd });
   }
 
   /** Says for each plan whether a recorded run can stand in for it. */
   judge(): readonly JudgedTest[] {
-    const { surroundingsOf, problem } = this.#before;
-    if (problem !== undefined) throw problem;
-    this.#hasJudged = true;
+    const surroundingsOf = this.#rely();
     const locate = createLocator(this.#settings.folder, this.#io.cwd);
     const question = { locate, surroundingsOf, isForPlan: true };
     return judgePlans(this.#plans, findRecordPlace(this.#settings), question);
   }
 
-  /** The options with which `runRunbooks` updates the record. It does not repeat those of `reused` that hold. */
-  connect(reused: readonly JudgedTest[] = []): Partial<RunOptions> {
-    const { config, folder: root } = this.#settings;
-    const { isPartial, acceptEnds } = this.#use;
-    const hasEnds = config.record !== undefined && this.#plans.some(({ scenario }) => scenario);
-    // A damaged record is reported before anything runs, also if ends are to be accepted.
-    const ends = hasEnds ? readRecordedEnds(config.record, { root, cwd: this.#io.cwd }) : undefined;
-    const tests = new Map(reused.map((test) => [test.plan, test]));
+  /** Those of these tests that hold are then reported, and not executed. */
+  reuse(tests: readonly JudgedTest[]): void {
+    this.#reused = new Map(tests.map((test) => [test.plan, test]));
+  }
+
+  /** Returns what a run has to collect for the record, and the ends that it is held to. */
+  describeNeeds(plan: Plan): Pick<RunbookContext, 'tracing' | 'keepsExamples' | 'recordedEnds'> {
+    if (plan.variant !== undefined) return {};
+    const { config } = this.#settings;
     return {
       tracing: recordsOutput(config) ? 'output' : 'digests',
       keepsExamples: config.site?.examples === true,
-      // A part of a page has no end that could be compared.
-      recordedEndsOf: isPartial || acceptEnds ? undefined : ends,
-      record: {
-        keep: (plan, report) => this.keep(plan, report),
-        findPass: (plan) => this.#findPass(tests.get(plan)),
-      },
+      recordedEnds: this.listEnds(plan),
     };
   }
 
-  /** Resolves to the report with its inputs. */
-  async keep(plan: Plan, given: RunbookReport): Promise<RunbookReport> {
-    if (!hasFinished(given) || (this.#use.isPartial && hasPassed(given))) return given;
-    const report = { ...given, inputs: this.#describeRun(plan, given) };
-    const { config, folder: root } = this.#settings;
-    const { cwd } = this.#io;
-    const place = { root, cwd, keepsOutput: recordsOutput(config) };
-    const reusable = isReusable(report) ? { system: this.#describeSystem(), report } : undefined;
+  listEnds(plan: Plan): readonly RecordedEnd[] {
+    return this.#use.acceptEnds ? [] : (this.#listEnds?.(plan) ?? []);
+  }
+
+  /** Resolves to the inputs of the run, if it counts. Of a trial, only a failure does. */
+  async keep(plan: Plan, given: RunbookReport): Promise<RunInputs | undefined> {
+    if (!hasFinished(given) || (plan.variant === 'trial' && hasPassed(given))) return undefined;
+    const inputs = this.#describeRun(plan, given);
     try {
-      for (const run of summarizeRuns(
-        { runbooks: [report], environment: this.#environment },
-        place,
-      ))
-        await addToLocalRecord(root, { ...run, reusable });
+      await this.#write(plan, given, inputs);
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
       if (code === undefined) throw error;
-      const folder = relative(cwd, join(root, localRecordFolder));
+      const folder = relative(this.#io.cwd, join(this.#settings.folder, localRecordFolder));
       this.#notes.add(`\`${folder}\` could not be written (${code}), so it lacks these runs`);
     }
-    return report;
+    return inputs;
+  }
+
+  /** Returns the report that stands in for a reused test. That of a run that holds does not suit an edited page. */
+  findPass(plan: Plan): RunbookReport | undefined {
+    const test = this.#reused.get(plan);
+    const [run] = test && holds(test) ? test.runs : [];
+    const { reusable }: Partial<LocalRun> = run?.isEdited === false ? run.recorded : {};
+    if (reusable?.system !== this.#describeSystem()) return undefined;
+    return runbookReportSchema.safeParse(reusable.report).data;
+  }
+
+  /** Returns the report of the control's last run, if that still holds. */
+  findControl(plan: Plan): RunbookReport | undefined {
+    const surroundings = this.#rely()(plan);
+    const controls = readLocalControls(this.#settings.folder, this.#nameTest(plan));
+    const kept = controls.find(({ kind }) => kind === plan.variant);
+    if (kept === undefined || !controlHolds(plan, kept.inputs, surroundings)) return undefined;
+    return runbookReportSchema.safeParse(kept.report).data;
   }
 
   /** Says what has kept runs out of the record. */
-  async close(): Promise<void> {
-    for (const note of this.#notes) await this.#io.stderr.write(`note: ${note}\n`);
+  listNotes(): readonly string[] {
+    return [...this.#notes].map((note) => `note: ${note}`);
+  }
+
+  /** Returns the inputs for a caller who relies on the record, and throws if they could not be read. */
+  #rely(): Snapshot['surroundingsOf'] {
+    const { surroundingsOf, problem } = this.#before;
+    if (problem !== undefined) throw problem;
+    this.#hasJudged = true;
+    return surroundingsOf;
+  }
+
+  #nameTest(plan: Plan): string {
+    return nameTestOf(plan, createLocator(this.#settings.folder, this.#io.cwd));
+  }
+
+  async #write(plan: Plan, given: RunbookReport, inputs: RunInputs): Promise<void> {
+    const { config, folder: root } = this.#settings;
+    if (isControl(plan)) {
+      const control = { kind: plan.variant, inputs, report: given };
+      return await addLocalControl(root, this.#nameTest(plan), control);
+    }
+    const report = { ...given, inputs };
+    const place = { root, cwd: this.#io.cwd, keepsOutput: recordsOutput(config) };
+    const reusable = isReusable(report) ? { system: this.#describeSystem(), report } : undefined;
+    for (const run of summarizeRuns({ runbooks: [report], environment: this.#environment }, place))
+      await addToLocalRecord(root, { ...run, reusable });
   }
 
   #describeRun(plan: Plan, report: RunbookReport): RunInputs {
@@ -147,14 +189,6 @@ export class OpenedRecord {
     const { versions, platform, arch } = process;
     const options = [relative(folder, this.#io.cwd), config.site?.examples, recordsOutput(config)];
     return digest([versions.node, platform, arch, options]);
-  }
-
-  /** The report of a run does not suit an edited page, even if the run holds. */
-  #findPass(test: JudgedTest | undefined): RunbookReport | undefined {
-    const [run] = test && holds(test) ? test.runs : [];
-    const { reusable }: Partial<LocalRun> = run?.isEdited === false ? run.recorded : {};
-    if (reusable?.system !== this.#describeSystem()) return undefined;
-    return runbookReportSchema.safeParse(reusable.report).data;
   }
 }
 

@@ -1,17 +1,11 @@
-// Applies a target's policy to each change when a run reaches it. A remedy is allowed whole, or not begun.
+// Asks for the confirmations that a target's policy wants, when a run reaches a change. A remedy is confirmed whole.
 
 import { classOf } from '../../model/step-class.ts';
 import { usedNames } from '../../model/used-names.ts';
 import type { Program } from '../../plan/walk/program.ts';
 import { listStepsAhead } from '../../plan/walk/steps-ahead.ts';
 import { safeLine, safeLines } from '../../results/report/safe-lines.ts';
-import {
-  decide,
-  describeRefusal,
-  describeStep,
-  findStepAhead,
-  type JudgedStep,
-} from '../../run/consent.ts';
+import { decide, describeStep, type JudgedStep } from '../../run/consent.ts';
 import type { GateVisit, StepGate } from '../../run/context.ts';
 import type { Io } from '../../system/io.ts';
 import type { ResolvedTarget } from '../config/targets.ts';
@@ -23,8 +17,6 @@ export function policyGate(target: ResolvedTarget, consent: Consent, io: Io): St
   return async (visit) => {
     const { plan, step, file, isRouted, replaced, walk, values } = visit;
     if (classOf(step) === 'read-only' || step.isByHand) return undefined;
-    const refused = await findStepAhead(visit, plan, 'refuse');
-    if (refused !== undefined) return describeRefusal(refused, plan, step);
     if (!isRouted && replaced.length === 0) return undefined;
     const steps = [
       { step, file, isNested: false },

@@ -19,7 +19,7 @@ export function limitToStep(plans: readonly Plan[], name: string): Plan {
       each === phase ? { ...each, steps: each.steps.slice(0, index + 1) } : withoutOutcome(each),
     );
     const route = plan.route && endingAt(plan.route, stepKey(phase.file, step));
-    return { ...plan, phases, ...(route && { route }) };
+    return { ...plan, variant: 'trial', phases, ...(route && { route }) };
   }
   throw behindDecision(plans, name) ?? unknownStep(plans, name);
 }

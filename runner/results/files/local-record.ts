@@ -1,12 +1,15 @@
 // The checkout's own record, which every test run updates. Each test has a file, so that runs seldom wait for each other.
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
+import { controlKinds } from '../../model/plan.ts';
 import { digest } from '../../page/digests.ts';
 import { withFileLock } from '../../system/file-lock.ts';
 import { createOutputFolder, stateFolder, writeState } from '../../system/state-folder.ts';
 import { nameTest, recordedRunSchema } from '../record/format.ts';
 import { mergeRuns } from '../record/merge.ts';
+import { inputsSchema } from '../report/trace-schema.ts';
 
 /** Below the folder of the config. */
 export const localRecordFolder = join(stateFolder, 'record');
@@ -16,9 +19,22 @@ const localRunSchema = recordedRunSchema.extend({
   reusable: z.object({ system: z.string(), report: z.unknown() }).optional(),
 });
 
-const fileSchema = z.object({ schema: z.literal(2), runs: z.array(localRunSchema) });
+/** The last run of one of a scenario's controls, for `vacuity --reuse`. */
+const controlSchema = z.object({
+  kind: z.enum(controlKinds),
+  inputs: inputsSchema,
+  report: z.unknown(),
+});
+
+const fileSchema = z.object({
+  schema: z.literal(2),
+  runs: z.array(localRunSchema),
+  controls: z.array(controlSchema).optional(),
+});
 
 export type LocalRun = z.infer<typeof localRunSchema>;
+type LocalControl = z.infer<typeof controlSchema>;
+type TestFile = z.infer<typeof fileSchema>;
 
 /** `tests` are the names of those to read. Default: all. */
 export function readLocalRecord(root: string, tests?: readonly string[]): readonly LocalRun[] {
@@ -26,19 +42,39 @@ export function readLocalRecord(root: string, tests?: readonly string[]): readon
   const names = tests?.map(nameFile) ?? (existsSync(folder) ? readdirSync(folder) : []);
   return names
     .filter((name) => name.endsWith('.json'))
-    .flatMap((name) => readRuns(join(folder, name)));
+    .flatMap((name) => readTest(join(folder, name)).runs);
+}
+
+export function readLocalControls(root: string, test: string): readonly LocalControl[] {
+  return readTest(join(root, localRecordFolder, nameFile(test))).controls ?? [];
 }
 
 /** Throws what the file system throws. */
-export async function addToLocalRecord(root: string, run: LocalRun): Promise<void> {
+export function addToLocalRecord(root: string, run: LocalRun): Promise<void> {
+  // Of two copies of one run, that in the file may have the report for `--reuse`.
+  return updateTest(root, nameTest(run), (file) => ({
+    ...file,
+    runs: [...mergeRuns([run], file.runs)],
+  }));
+}
+
+/** Throws what the file system throws. */
+export function addLocalControl(root: string, test: string, control: LocalControl): Promise<void> {
+  return updateTest(root, test, ({ controls = [], ...file }) => ({
+    ...file,
+    controls: [...controls.filter(({ kind }) => kind !== control.kind), control],
+  }));
+}
+
+async function updateTest(
+  root: string,
+  test: string,
+  change: (file: TestFile) => TestFile,
+): Promise<void> {
   const folder = join(root, localRecordFolder);
-  const path = join(folder, nameFile(nameTest(run)));
+  const path = join(folder, nameFile(test));
   createOutputFolder(folder);
-  await withFileLock(path, () => {
-    // Of two copies of one run, that in the file may have the report for `--reuse`.
-    const runs = mergeRuns([run], readRuns(path));
-    writeState(path, `${JSON.stringify({ schema: 2, runs })}\n`);
-  });
+  await withFileLock(path, () => writeState(path, `${JSON.stringify(change(readTest(path)))}\n`));
 }
 
 function nameFile(test: string): string {
@@ -46,10 +82,10 @@ function nameFile(test: string): string {
 }
 
 /** A file that is missing or damaged has no runs, so its test runs again and replaces it. */
-function readRuns(path: string): readonly LocalRun[] {
+function readTest(path: string): TestFile {
   try {
-    return fileSchema.parse(JSON.parse(readFileSync(path, 'utf8'))).runs;
+    return fileSchema.parse(JSON.parse(readFileSync(path, 'utf8')));
   } catch {
-    return [];
+    return { schema: 2, runs: [] };
   }
 }

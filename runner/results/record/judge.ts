@@ -2,7 +2,7 @@
 // it, and what it cannot tell counts as not holding. Pure.
 import type { Plan } from '../../model/plan.ts';
 import { routedSteps } from '../../model/route.ts';
-import { secretInput } from '../../model/run-inputs.ts';
+import { type RunInputs, secretInput } from '../../model/run-inputs.ts';
 import { firstLine, type StaleReason } from '../../model/stale-reason.ts';
 import { digestChecks, digestUndo } from '../../page/digests.ts';
 import { type Locate, listEditedPages, listReachedPages, nameTestOf } from './edited-pages.ts';
@@ -67,6 +67,16 @@ export function judgeRecord(
 /** Whether the test would pass if it ran now, as far as its declared inputs decide that. */
 export function holds({ runs, stale }: JudgedTest): boolean {
   return stale.length === 0 && runs.every(({ recorded }) => isRecordedPass(recorded));
+}
+
+/** Whether a scenario's control would end as it did. It runs no step of the page, so it outlasts the page's edits. */
+export function controlHolds(plan: Plan, inputs: RunInputs, surroundings: Surroundings): boolean {
+  const today = describeInputs(plan, [plan.runbook.file], surroundings);
+  return (
+    listChangedInputs(inputs, today).length === 0 &&
+    listDifferences(inputs.given, today.given).length === 0 &&
+    !Object.values(inputs.given).includes(secretInput)
+  );
 }
 
 /** Says why the test does not hold, with each reason once. */

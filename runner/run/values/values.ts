@@ -101,7 +101,7 @@ export class RunValues {
         ...parameters,
         ...(document && {
           [fixturesVariable]: dirname(resolve(document.file)),
-          [drillVariable]: '',
+          [drillVariable]: this.#plan.drillFolder ?? '',
           [tagsVariable]: listTags(this.#plan).join(' '),
         }),
         ...scenario?.facts.with,

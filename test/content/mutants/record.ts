@@ -3,8 +3,8 @@ import { readRecordedEnds } from '../../../runner/index.ts';
 import type { Proof } from '../../../runner/model/audit.ts';
 import type { RunReport } from '../../../runner/model/report.ts';
 import type { AttemptedStep } from '../../../runner/run/after-step.ts';
-import { runRunbooks } from '../../../runner/run/run.ts';
 import { planQuietly } from '../../../scripts/verify/scenarios.ts';
+import { runBare } from '../../support/run-bare.ts';
 
 export interface Recording {
   readonly report: RunReport;
@@ -22,14 +22,14 @@ export async function record(
   const tried: AttemptedStep[] = [];
   const { config, folder } = prepared.opened.settings;
   const place = { root: folder, cwd: process.cwd() };
-  const events = runRunbooks(prepared.plans, {
+  const [plan] = prepared.plans;
+  const events = runBare(prepared.plans, {
     env: prepared.env,
     signal: new AbortController().signal,
     environment: {},
     keepsExamples: true,
     tracing: 'output',
-    recordedEndsOf:
-      config.record === undefined ? undefined : readRecordedEnds(config.record, place),
+    recordedEnds: plan && config.record ? readRecordedEnds(config.record, place)(plan) : undefined,
     settleFor: () => (step) => {
       tried.push(step);
       return { verdict: step.verdict };

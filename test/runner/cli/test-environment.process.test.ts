@@ -46,6 +46,18 @@ test('a test gets proxies, certificates, the settings of labs and what its proje
   expect(printed.trim().split('\n').toSorted()).toEqual([...passed, ...named, 'SET'].toSorted());
 });
 
+test(
+  "Java, which ignores `HOME`, gets the test's home folder too",
+  needsPrograms('java'),
+  async () => {
+    const { printed } = await runInTest(
+      `echo "$HOME"; java -XshowSettings:properties -version 2>&1 | sed -n 's/^ *user.home = //p'`,
+    );
+    const [home, ofJava] = printed.split('\n');
+    expect(ofJava).toBe(home);
+  },
+);
+
 test("a test has its own home folder, but the caller's caches and version managers", async () => {
   const { folder, printed } = await runInTest('ls -A ~; echo "$XDG_CACHE_HOME"; tool', {
     files: {

@@ -20,7 +20,7 @@ test('no duration is measured by the clock on the wall', () => {
     'system/chat/post.ts',
     // They only format time stamps.
     'incident/log/from-report.ts',
-    'incident/log/post-mortem.ts',
+    'incident/log/timeline.ts',
     // It checks that a typed date exists.
     'incident/log/moment.ts',
     // The age of a lock is that of its file.

@@ -2,11 +2,11 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { runRunbooks } from '../../../runner/run/run.ts';
 import { pollUntil } from '../../../runner/shell/poll.ts';
 import { currentEnvironment } from '../../support/current-environment.ts';
 import { exitCode, literalText, sketchPlan } from '../../support/plan-literals.ts';
 import { expectGone, isWritten, readPid } from '../../support/processes.ts';
+import { runBare } from '../../support/run-bare.ts';
 import { runSketch, runSketches, stepLines } from '../../support/run-plan.ts';
 
 let folder = '';
@@ -169,7 +169,7 @@ test('a reader that stops early interrupts the run and waits for teardown', asyn
     signal: new AbortController().signal,
     environment: {},
   };
-  for await (const event of runRunbooks([plan], options)) {
+  for await (const event of runBare([plan], options)) {
     if (event.kind === 'step-started') break;
   }
   expect(existsSync(join(folder, 'torn'))).toBe(true);

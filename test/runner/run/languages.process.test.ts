@@ -44,6 +44,24 @@ test('python and node start in the directory of the page, with its exported and 
   expect(stepLines(report).filter((line) => !line.endsWith('pass'))).toEqual([]);
 });
 
+test('a step does not run without a value that is too large for its environment', async () => {
+  const report = await runSketch({
+    steps: [
+      {
+        code: "head -c 150000 /dev/zero | tr '\\0' a; echo",
+        expectations: [exitCode(0), captureLine('BIG')],
+        captures: ['BIG'],
+      },
+      python("print('needs no value')", 'needs no value'),
+      python("import os\nprint(os.environ.get('BIG'))", 'None'),
+    ],
+  });
+  expect(stepLines(report).slice(1)).toEqual([
+    'steps step-2 pass',
+    expect.stringMatching(/^steps step-3 fail: `BIG` has more than 100,000 bytes/),
+  ]);
+});
+
 test('their standard input is empty, and the code is what a reader copies', async () => {
   const report = await runSketch({
     steps: [

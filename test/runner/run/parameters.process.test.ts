@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Plan } from '../../../runner/model/plan.ts';
 import type { RunbookReport } from '../../../runner/model/report.ts';
-import { runRunbooks } from '../../../runner/run/run.ts';
 import { currentEnvironment } from '../../support/current-environment.ts';
 import { parameter, sketchPage } from '../../support/page-literals.ts';
 import { exitCode, literalText, type PlanSketch, sketchPlan } from '../../support/plan-literals.ts';
+import { runBare } from '../../support/run-bare.ts';
 import { captureLine, stepLines } from '../../support/run-plan.ts';
 
 async function run(sketch: PlanSketch, change: Partial<Plan>): Promise<RunbookReport> {
@@ -14,7 +14,7 @@ async function run(sketch: PlanSketch, change: Partial<Plan>): Promise<RunbookRe
     signal: new AbortController().signal,
     environment: {},
   };
-  for await (const event of runRunbooks([plan], options))
+  for await (const event of runBare([plan], options))
     if (event.kind === 'runbook-finished') return event.report;
   throw new Error('a plan gives a report');
 }

@@ -5,7 +5,6 @@ import type { RunEvent } from '../../../runner/model/event.ts';
 import type { Expectation, Placeholder } from '../../../runner/model/expectation.ts';
 import type { Plan } from '../../../runner/model/plan.ts';
 import type { RunReport } from '../../../runner/model/report.ts';
-import { runRunbooks } from '../../../runner/run/run.ts';
 import { currentEnvironment } from '../../support/current-environment.ts';
 import {
   exitCode,
@@ -14,6 +13,7 @@ import {
   type PlanSketch,
   sketchPlan,
 } from '../../support/plan-literals.ts';
+import { runBare } from '../../support/run-bare.ts';
 import { runPlans } from '../../support/run-plan.ts';
 
 const secret = 'p/w "7\' é';
@@ -30,7 +30,7 @@ async function run(
     signal: new AbortController().signal,
     environment: {},
   };
-  for await (const event of runRunbooks([plan], options)) events.push(event);
+  for await (const event of runBare([plan], options)) events.push(event);
   const last = events.at(-1);
   if (last?.kind !== 'run-finished') throw new Error('the last event is `run-finished`');
   return { events, report: last.report };

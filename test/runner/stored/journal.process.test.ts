@@ -26,9 +26,8 @@ test('it is printed whole', async () => {
   expect(stdout).toContain('- Operator: operator on ');
   expect(stdout).toContain('- Outcome: quit before the end, at `raise`\n');
   expect(stdout).toContain('- Changes in effect: `raise for NODE=a`, `raise for NODE=b`\n');
-  expect(stdout).toContain('matched `low since <SINCE integer>` → Raise');
-  expect(stdout).toContain('| `SINCE` = `42` | captured from the output |');
-  expect(stdout).toContain('```text\nlow since 42\n```');
+  expect(stdout).toContain('Row `low since <SINCE integer>`: Raise. `SINCE=42`');
+  expect(stdout).toContain('```text\n  low since 42\n  ```');
 });
 
 test('its changes are undone with the values that they had', async () => {

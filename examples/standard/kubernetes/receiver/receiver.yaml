@@ -95,6 +95,8 @@ spec:
     metadata: { labels: { app: runbook-receiver } }
     spec:
       serviceAccountName: runbook-receiver
+      # The pod's own first process then reaps the orphans of a step, which Node would leave as zombies.
+      shareProcessNamespace: true
       securityContext:
         runAsNonRoot: true
         runAsUser: 1000

@@ -6,7 +6,6 @@ import { join, relative, resolve } from 'node:path';
 import { openProject } from '../../../incident/diagnose/project.ts';
 import { loadConfig } from '../../../project/config/config.ts';
 import { openPages, type PageOptions } from '../../../project/pages/open-pages.ts';
-import { OpenedRecord } from '../../../project/results/open-record.ts';
 import { planPage } from '../../../project/runs/plan-page.ts';
 import { environmentOf, refusePages } from '../../../project/runs/prepare-runs.ts';
 import { planningOptions } from '../../../project/runs/select-runs.ts';
@@ -55,20 +54,16 @@ export async function drillCommand(
   const folder = mkdtempSync(join(tmpdir(), 'drill-'));
   const expect = ({ alert }: { readonly alert: string }) => expectedOf(alert, config.drill);
   const keeper = options.keep ? new Keeper() : undefined;
-  // A drill has monitoring, which the scenario's own test has not, so only its failures count.
-  const record = await OpenedRecord.open(settings, plans, { isPartial: true }, io);
   const ran = await runAll(
     drills,
     expect,
-    { ...options, folder, keeper, env: environmentOf(opened, io) },
+    { ...options, folder, keeper, opened, env: environmentOf(opened, io) },
     io,
   );
   const judged: DrillResult[] = [];
   // After all drills, so that a check does not slow one down.
   for (const drill of ran) {
     const { report } = drill;
-    const plan = plans.find(({ scenario }) => scenario?.file === report.scenario?.file);
-    if (plan) await record?.keep(plan, report);
     const { first } = spanOf(drill, expect(drill), report.scenario?.labels);
     const plain = judgeDrill(drill, expect(drill));
     const result = {
@@ -80,7 +75,6 @@ export async function drillCommand(
       isChecked ? await undisturbed(() => check(result, { ...drill, first }), io) : result,
     );
   }
-  await record?.close();
   const bad = judged.filter(({ problems }) => problems.length > 0).length;
   if (bad === 0) rmSync(folder, { recursive: true });
   else await io.stderr.write(`Reports and notifications are in ${folder}\n`);
@@ -123,6 +117,7 @@ async function runAll(
   // A lab with its monitoring and page needs half a CPU and a gigabyte. With less, labs set off each other's alerts.
   const {
     repeat,
+    opened,
     env,
     keeper,
     jobs = Math.min(2 * availableParallelism(), Math.ceil(totalmem() / 1.5e9)),
@@ -143,7 +138,7 @@ async function runAll(
     const project =
       expect(drill).isDiagnosed && (await openProject({ ...options, target: 'local' }, io));
     const diagnosis = project ? new DiagnosisDrill(drill, folder, project, io) : undefined;
-    const context = { folder, env, keeper, inTurn, diagnosis };
+    const context = { folder, opened, env, keeper, inTurn, diagnosis };
     const observed = await runDrill(drill, expect(drill), context, io);
     await diagnosis?.finish();
     // A drill that was cut short says nothing about its alert, and must not replace an earlier result.

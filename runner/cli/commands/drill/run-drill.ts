@@ -1,14 +1,15 @@
 // Runs one scenario as a drill: the page begins when the alert has arrived, and the fixture ends when the alert has.
+
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { drillVariable } from '../../../model/scenario.ts';
+import { Engine } from '../../../engine/engine.ts';
+import type { Plan } from '../../../model/plan.ts';
+import type { OpenedPages } from '../../../project/pages/open-pages.ts';
 import { chosenReporters } from '../../../results/files/report-choices.ts';
 import { reportRun } from '../../../results/files/report-run.ts';
 import { formatRoughTime } from '../../../results/report/format-time.ts';
 import type { PhaseHook, TeardownHook } from '../../../run/context.ts';
 import { describeRun } from '../../../run/describe-run.ts';
-import { runRunbooks } from '../../../run/run.ts';
-import { describeEnvironment } from '../../../system/environment.ts';
 import type { Io } from '../../../system/io.ts';
 import type { DiagnosisDrill } from '../receive/drill.ts';
 import type { Keeper } from '../run/keep/keeper.ts';
@@ -21,6 +22,7 @@ import type { Drill } from './select.ts';
 export interface DrillContext {
   /** An empty folder for the report and the notifications. */
   readonly folder: string;
+  readonly opened: OpenedPages;
   readonly env: Readonly<Record<string, string>>;
   readonly keeper: Keeper | undefined;
   readonly diagnosis?: DiagnosisDrill | undefined;
@@ -35,10 +37,9 @@ export async function runDrill(
   io: Io,
 ): Promise<Observed> {
   const { alert, plan, scenario } = drill;
-  const { folder, env, keeper } = context;
+  const { folder, opened, env, keeper } = context;
   const chain = new ChainWatch(folder, alert, io);
   const { times, aroundPhase } = followAlert(drill, expected, { ...context, chain }, io);
-  const facts = { ...scenario.facts, with: { ...scenario.facts.with, [drillVariable]: folder } };
   const takenKeys = (plan.runbook.runbook?.parameters ?? []).flatMap(({ name, label }) => [
     name,
     label ?? name,
@@ -53,14 +54,11 @@ export async function runDrill(
       isOnlyAlert = reason !== undefined && !at.hasFailed;
       return reason;
     });
-  const events = runRunbooks([{ ...plan, scenario: { ...scenario, facts } }], {
-    env,
-    aroundPhase,
-    ...context.diagnosis?.attach(aroundPhase),
-    deferTeardown,
-    signal: io.signal,
-    environment: describeEnvironment(io),
-  });
+  // A drill has monitoring, which the scenario's own test has not, so only its failures count.
+  const drilled: Plan = { ...plan, variant: 'trial', drillFolder: folder };
+  const hooks = { aroundPhase, ...context.diagnosis?.attach(aroundPhase), deferTeardown };
+  await using engine = new Engine({ opened, plans: [drilled], env, io });
+  const events = engine.runAll([{ plan: drilled, lead: { kind: 'nobody', ...hooks } }]);
   const printed: string[] = [];
   const stdout = {
     isTerminal: false,

@@ -1,11 +1,11 @@
-// Ends a guided run: last screen, last journal entry and exit code.
+// Ends a guided run: how it has ended, its last screen and its exit code.
 
 import type { GuideRequest } from '../../../incident/live/guide-request.ts';
 import { splitUndoRuns } from '../../../incident/live/journal/changes.ts';
 import type { JournalWriter } from '../../../incident/live/journal/file.ts';
 import type { EarlyEnd } from '../../../incident/live/journal/recorder.ts';
 import { readStepStatuses, type StepStatus } from '../../../incident/live/journal/step-history.ts';
-import type { LiveRun } from '../../../incident/live/live-run.ts';
+import type { LiveEnd, LiveRun } from '../../../incident/live/live-run.ts';
 import { wrapText } from '../../../incident/live/wrap-text.ts';
 import { nameOf, type StepPlace } from '../../../incident/screens/step-place.ts';
 import type { Plan } from '../../../model/plan.ts';
@@ -25,21 +25,33 @@ export interface GuideEnd {
   readonly live: LiveRun;
   /** The page's text after its last step, or about handing over. */
   readonly epilogue: readonly string[];
+  /** The lines about the changes in effect. */
+  readonly aftermath: readonly string[];
+}
+
+/** Says for the journal how the run has ended. */
+export function describeEnd(
+  { io }: GuideRequest,
+  { session, report, live }: Pick<GuideEnd, 'session' | 'report' | 'live'>,
+): LiveEnd {
+  const { early } = live.recorder;
+  const step = session.leftAt;
+  if (io.signal.aborted) return { how: 'interrupted', step, early };
+  if (step !== undefined) return { how: 'quit', step, early };
+  return { how: report.steps.some(isBrokenFixture) ? 'interrupted' : 'completed', early };
 }
 
 /** Resolves to the exit code. */
 export async function finishGuide(request: GuideRequest, end: GuideEnd): Promise<number> {
-  const { session, report, live } = end;
+  const { session, report, live, aftermath } = end;
   const { early } = live.recorder;
   const isGone = request.io.signal.aborted;
   const broken = report.steps.find(isBrokenFixture);
   if (session.leftAt !== undefined || isGone) {
     const step = session.leftAt;
-    const aftermath = await live.end({ how: isGone ? 'interrupted' : 'quit', step, early });
     await tellAftermath(request.terminal, ['', describeQuit(request, step), ...aftermath]);
     return exitCodes.interrupted;
   }
-  const aftermath = await live.end({ how: broken ? 'interrupted' : 'completed', early });
   if (broken !== undefined) {
     await request.terminal.print(
       'The fixture could not be brought up; no step of the page was run.\n',

@@ -1,5 +1,8 @@
 // Runs `runbook guide` for one page, from the caller's options to the exit code.
+
 import pc from 'picocolors';
+import { Engine } from '../../../engine/engine.ts';
+import type { Operator } from '../../../engine/lead.ts';
 import {
   acceptDifferences,
   askAboutDifferences,
@@ -16,7 +19,7 @@ import {
   findLastRun,
 } from '../../../incident/live/journal/find.ts';
 import { passesIn, usualDuration } from '../../../incident/live/journal/usual-duration.ts';
-import { LiveRun, listOwnSteps } from '../../../incident/live/live-run.ts';
+import { type LiveRun, listOwnSteps } from '../../../incident/live/live-run.ts';
 import { type Opening, tellOpening } from '../../../incident/live/opening.ts';
 import type { Asking } from '../../../incident/live/questions.ts';
 import { consent, placeName, refuseOtherTarget } from '../../../incident/live/start.ts';
@@ -31,11 +34,10 @@ import type { Step } from '../../../model/runbook.ts';
 import { resolveTarget } from '../../../project/config/targets.ts';
 import { rejectUnusedApproval } from '../../../project/runs/enforce-policy.ts';
 import { environmentOf } from '../../../project/runs/prepare-runs.ts';
-import { runPlan } from '../../../run/run-plan.ts';
 import { type Io, wantsColor } from '../../../system/io.ts';
 import type { Terminal } from '../../../system/terminal.ts';
 import { acceptEdits } from './accept-edits.ts';
-import { finishGuide, tellAftermath } from './finish.ts';
+import { describeEnd, finishGuide, tellAftermath } from './finish.ts';
 import { askForLostLists, planGuide } from './plan-guide.ts';
 import { Prose } from './prose.ts';
 import { GuideSession } from './session.ts';
@@ -68,15 +70,39 @@ export async function guidePage(request: GuideRequest): Promise<number> {
   const isConfirmed =
     target === undefined ||
     (await consent(target, { plan, steps: listOwnSteps(plan), options, asking }));
-  const live = await LiveRun.begin({ plan, opened, lead: 'person', place, options, found, io });
-  try {
-    for (const [name, value] of Object.entries(lists)) live.variables.set(name, value);
-    const opening = { ...start, place, live, found };
-    await tellOpening(request, opening, look());
-    return await leadThrough(request, opening, { look, isConfirmed });
-  } finally {
-    if (!live.hasEnded) await tellAftermath(terminal, await live.end({ how: 'interrupted' }));
-  }
+  let begun: { readonly live: LiveRun; readonly session: GuideSession } | undefined;
+  let aftermath: readonly string[] = [];
+  const prose = new Prose(request);
+  const person: Operator = {
+    kind: 'person',
+    place,
+    found,
+    async begin(live) {
+      for (const [name, value] of Object.entries(lists)) live.variables.set(name, value);
+      const opening = { ...start, place, live, found };
+      await tellOpening(request, opening, look());
+      const session = openSession(request, opening, { look, prose, isConfirmed });
+      begun = { live, session };
+      return {
+        emit: session.onEvent,
+        decide: session.lead,
+        resume: start.resumed,
+        earlierChanges: start.changes,
+        conclude: (report) => describeEnd(request, { session, report, live }),
+      };
+    },
+    onEnd(lines) {
+      aftermath = lines;
+    },
+  };
+  await using engine = new Engine({ opened, plans: [plan], options, io });
+  const { report } = await engine.run(plan, person).catch(async (error: unknown) => {
+    await tellAftermath(terminal, aftermath);
+    throw error;
+  });
+  if (begun === undefined) throw new Error('The run has ended before it began');
+  const epilogue = findEpilogue(request, { report, live: begun.live, prose }, look());
+  return await finishGuide(request, { ...begun, plan, report, epilogue, aftermath });
 }
 
 /** Undefined if the run needs no earlier journal. */
@@ -101,16 +127,18 @@ async function openEarlierRun(
   return found;
 }
 
-async function leadThrough(
+function openSession(
   request: GuideRequest,
-  { plan, live, startAt, found, resumed, changes }: Opening,
-  { look, isConfirmed }: { readonly look: () => ScreenStyle; readonly isConfirmed: boolean },
-): Promise<number> {
+  { plan, live, startAt, found, resumed }: Opening,
+  {
+    look,
+    prose,
+    isConfirmed,
+  }: { readonly look: () => ScreenStyle; readonly prose: Prose; readonly isConfirmed: boolean },
+): GuideSession {
   const { runbook, options, terminal, io } = request;
   const { steps, recorder, briefer, variables } = live;
-  const isRollback = options.rollback === true || options.undo === true;
-  const prose = new Prose(request);
-  const session = new GuideSession({
+  return new GuideSession({
     runbook,
     steps,
     terminal,
@@ -125,27 +153,31 @@ async function leadThrough(
     resumed,
     usualMs: usualOf(request),
     ...(startAt !== undefined && { startAt }),
-    isRollback,
+    isRollback: takesBack(request),
     asksAbove: found === undefined,
     yesReadOnly: options.yesReadOnly === true,
     isLive: io.env['TERM'] !== 'dumb',
     signal: io.signal,
   });
-  const { report } = await runPlan(plan, {
-    env: environmentOf(request.opened, io),
-    masker: variables.masker,
-    signal: io.signal,
-    emit: session.onEvent,
-    lead: session.lead,
-    onHalt: recorder.halt,
-    onBind: briefer.bind,
-    resume: resumed,
-    earlierChanges: changes,
-  });
-  const { atTheEnd } = prose.around(runbook.file, steps, look());
-  const usual = isRollback || recorder.early !== undefined ? [] : atTheEnd;
-  const epilogue = report.handOver ? whatToDo(report, prose, look()) : usual;
-  return await finishGuide(request, { plan, session, report, live, epilogue });
+}
+
+function takesBack({ options }: GuideRequest): boolean {
+  return options.rollback === true || options.undo === true;
+}
+
+/** Returns the page's text after its last step, or about handing over. */
+function findEpilogue(
+  request: GuideRequest,
+  {
+    report,
+    live,
+    prose,
+  }: { readonly report: RunbookReport; readonly live: LiveRun; readonly prose: Prose },
+  look: ScreenStyle,
+): readonly string[] {
+  if (report.handOver) return whatToDo(report, prose, look);
+  if (takesBack(request) || live.recorder.early !== undefined) return [];
+  return prose.around(request.runbook.file, live.steps, look).atTheEnd;
 }
 
 /** The text that the row which said `Stop` links to. */

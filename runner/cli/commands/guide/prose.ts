@@ -2,12 +2,12 @@
 
 import type { GuideRequest } from '../../../incident/live/guide-request.ts';
 import { type PageProse, readPageProse } from '../../../incident/screens/page-prose.ts';
+import { parseProse } from '../../../incident/screens/parse-prose.ts';
 import { renderBlocks } from '../../../incident/screens/render-markdown.ts';
 import type { ScreenStyle } from '../../../incident/screens/screens.ts';
 import type { DecisionRow } from '../../../model/decision.ts';
 import { allSteps, findHeading, includeUndos, isBelow } from '../../../model/outline.ts';
 import type { Heading, Runbook, Step } from '../../../model/runbook.ts';
-import { parseMarkdown } from '../../../page/parse/markdown.ts';
 import { rowsOf, targetOf } from '../../../plan/library.ts';
 import { safeLine } from '../../../results/report/safe-lines.ts';
 
@@ -69,7 +69,7 @@ export class Prose {
     );
     const fences = new Set(all.map(({ span }) => span.line));
     return {
-      root: parseMarkdown(source),
+      root: parseProse(source),
       options: {
         width: Math.min(width, widestText),
         colors,

@@ -1,6 +1,8 @@
 // One run of a page that an assistant leads. The steps come as its decisions and loops say, in one shell; each runs when
 // the assistant names it, and everything goes into a journal like that of `runbook guide`.
 
+import type { Engine } from '../../../engine/engine.ts';
+import type { Operator, Orders } from '../../../engine/lead.ts';
 import { UserError } from '../../../errors.ts';
 import type { Briefer } from '../../../incident/live/briefer.ts';
 import type { EarlyEnd, JournalRecorder } from '../../../incident/live/journal/recorder.ts';
@@ -8,10 +10,9 @@ import type { LiveRun } from '../../../incident/live/live-run.ts';
 import { mayRequestUndo, undoesBeforeRetry } from '../../../incident/live/undo-notes.ts';
 import type { RunEvent } from '../../../model/event.ts';
 import type { Plan } from '../../../model/plan.ts';
-import type { Omission, StepReport } from '../../../model/report.ts';
+import type { Omission, RunbookReport, StepReport } from '../../../model/report.ts';
 import type { Step } from '../../../model/runbook.ts';
-import type { RunbookResult } from '../../../run/context.ts';
-import { runPlan } from '../../../run/run-plan.ts';
+import { localTarget } from '../../../project/config/targets.ts';
 import type { StepDecision, StepTurn } from '../../../run/step-controller.ts';
 import type { Io } from '../../../system/io.ts';
 import { describeTurn, type NextStep } from './next-step.ts';
@@ -49,10 +50,13 @@ interface Turn extends StepTurn {
   readonly decide: (decision: StepDecision) => void;
 }
 
-export interface SessionOf {
+interface SessionOf {
   readonly plan: Plan;
-  readonly env: Readonly<Record<string, string>>;
   readonly live: LiveRun;
+  /** Interrupts the run. */
+  readonly ended: AbortController;
+  /** Settles when the run has given up its lock. */
+  readonly aftermath: Promise<readonly string[]>;
   readonly io: Io;
 }
 
@@ -71,8 +75,9 @@ export class PageSession {
   readonly #isStraight: boolean;
   readonly #briefer: Briefer;
   readonly #record: JournalRecorder;
-  readonly #ended = new AbortController();
-  readonly #done: Promise<RunbookResult>;
+  readonly #ended: AbortController;
+  /** Settles with the last step, so that the answer to it does not wait for the chat. */
+  readonly #report = Promise.withResolvers<RunbookReport>();
   /** The lock ends with the last step, because an assistant may never call `end_run`. */
   readonly #aftermath: Promise<readonly string[]>;
   /** The step that waits for the assistant; undefined after the last one. */
@@ -85,7 +90,42 @@ export class PageSession {
   #leftAt: string | undefined;
   #wasInStep = false;
 
-  constructor({ plan, env, live, io }: SessionOf) {
+  /** Throws a `UserError` if a colleague has the page. */
+  static start(engine: Engine, plan: Plan, io: Io): Promise<PageSession> {
+    const begun = Promise.withResolvers<PageSession>();
+    const ended = new AbortController();
+    let lines: readonly string[] | undefined;
+    const assistant: Operator = {
+      kind: 'assistant',
+      place: plan.target?.name ?? localTarget,
+      async begin(live) {
+        const session = new PageSession({ plan, live, ended, aftermath, io });
+        begun.resolve(session);
+        return session.#giveOrders();
+      },
+      onEnd(told) {
+        lines = told;
+      },
+    };
+    const signal = AbortSignal.any([io.signal, ended.signal]);
+    const done = engine.run(plan, assistant, { signal });
+    // A run that has failed still lists its changes, unless its end has failed too.
+    const aftermath = done.then(
+      () => lines ?? [],
+      (error: unknown) => lines ?? Promise.reject(error),
+    );
+    aftermath.catch(() => undefined);
+    done.catch((error: unknown) => {
+      begun.reject(error);
+      begun.promise.then(
+        (session) => session.#fail(error),
+        () => undefined,
+      );
+    });
+    return begun.promise;
+  }
+
+  private constructor({ plan, live, ended, aftermath, io }: SessionOf) {
     const { steps, variables } = live;
     this.#isStraight = !steps.some(({ decision, each, undo }) => decision ?? each ?? undo);
     this.steps = steps;
@@ -95,28 +135,34 @@ export class PageSession {
     this.#briefer = live.briefer;
     this.#record = live.recorder;
     this.#turn = this.#awaitTurn();
-    this.#done = runPlan(plan, {
-      env,
-      masker: variables.masker,
-      signal: AbortSignal.any([io.signal, this.#ended.signal]),
+    this.#ended = ended;
+    this.#aftermath = aftermath;
+    // A failure shows at the next call.
+    this.#report.promise.catch(() => undefined);
+  }
+
+  #giveOrders(): Orders {
+    return {
       emit: (event) => this.#onEvent(event),
-      onHalt: this.#record.halt,
-      onBind: this.#briefer.bind,
-      lead: (turn) =>
+      decide: (turn) =>
         new Promise((decide) => {
           this.#briefer.noteVisit(turn);
           if (this.#ended.signal.aborted) this.#stop({ ...turn, decide });
           else this.#offer({ ...turn, decide });
         }),
-    }).finally(() => this.#offer(undefined));
-    this.#aftermath = Promise.allSettled([this.#done]).then(([{ status }]) => {
-      const isCompleted = status === 'fulfilled' && this.#leftAt === undefined;
-      const early = this.#wasInStep ? 'interrupted' : 'quit';
-      const how = isCompleted ? 'completed' : early;
-      return live.end({ how, step: this.#leftAt, early: this.#record.early });
-    });
-    // A failure shows at the next call.
-    this.#aftermath.catch(() => undefined);
+      conclude: (report) => {
+        this.#report.resolve(report);
+        this.#offer(undefined);
+        const early = this.#wasInStep ? 'interrupted' : 'quit';
+        const how = this.#leftAt === undefined ? 'completed' : early;
+        return { how, step: this.#leftAt, early: this.#record.early };
+      },
+    };
+  }
+
+  #fail(error: unknown): void {
+    this.#report.reject(error);
+    this.#offer(undefined);
   }
 
   /** Runs the step if it is the next one. May be called again after a failure. */
@@ -173,7 +219,7 @@ export class PageSession {
 
   async ahead(): Promise<Ahead> {
     const turn = await this.#turn;
-    const leftOut = turn === undefined && (await this.#done).report.leftOut;
+    const leftOut = turn === undefined && (await this.#report.promise).leftOut;
     const { early } = this.#record;
     return {
       next: turn?.step.id ?? null,

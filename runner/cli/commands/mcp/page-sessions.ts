@@ -1,14 +1,13 @@
 // The runs that are open. Few at a time: each has a shell.
 
+import { Engine } from '../../../engine/engine.ts';
 import { UserError } from '../../../errors.ts';
 import type { LiveOptions } from '../../../incident/live/live-request.ts';
-import { LiveRun } from '../../../incident/live/live-run.ts';
 import { refuseEmptyRollback } from '../../../incident/live/rollback.ts';
 import { settleParameters } from '../../../plan/parameters.ts';
 import { planRun } from '../../../plan/plan-run.ts';
-import { localTarget, type ResolvedTarget } from '../../../project/config/targets.ts';
+import type { ResolvedTarget } from '../../../project/config/targets.ts';
 import { refuseShellSyntax } from '../../../project/runs/plain-values.ts';
-import { environmentOf } from '../../../project/runs/prepare-runs.ts';
 import { refuseLabelsAsCode } from '../../../project/runs/refuse-labels.ts';
 import { refuseProblems, refuseUndeclared } from '../../../project/runs/refuse-runs.ts';
 import { planningOptions } from '../../../project/runs/select-runs.ts';
@@ -78,10 +77,12 @@ export class PageSessions {
     refuseShellSyntax(plan);
     refuseLabelsAsCode(plan, known, Object.keys(parameters));
     const io = this.#io;
-    const place = plan.target?.name ?? localTarget;
     const options = { ...this.#options, rollback };
-    const live = await LiveRun.begin({ plan, opened, lead: 'assistant', place, options, io });
-    const session = new PageSession({ plan, live, env: environmentOf(opened, io), io });
+    const session = await PageSession.start(
+      new Engine({ opened, plans: [plan], options, io }),
+      plan,
+      io,
+    );
     if (this.#isClosed) {
       await session.end();
       throw new UserError('The server is shutting down');

@@ -56,7 +56,7 @@ export class DiagnosisDrill {
   /** The options of the run, with which the page waits for the diagnosis. */
   attach(around: PhaseHook): {
     readonly aroundPhase: PhaseHook;
-    readonly settleFor: () => AfterStepHook;
+    readonly settle: AfterStepHook;
   } {
     const settle: AfterStepHook = ({ phase, verdict }) => {
       if (phase.kind === 'fixture-setup') Object.assign(this.#captured, verdict.captured);
@@ -72,7 +72,7 @@ export class DiagnosisDrill {
           await this.finish(phase.kind === 'steps' ? otherRouteMs : 0);
         return await run();
       });
-    return { aroundPhase, settleFor: () => settle };
+    return { aroundPhase, settle };
   }
 
   async finish(patienceMs = 0): Promise<void> {

@@ -1,11 +1,11 @@
 // `runbook run`: parses and checks all pages, then runs them and reports the events.
 
+import { Engine } from '../../../engine/engine.ts';
 import { UserError } from '../../../errors.ts';
-import { withLiveRuns } from '../../../incident/live/unattended-runs.ts';
 import type { RunReport } from '../../../model/report.ts';
 import { recordsOutput } from '../../../project/config/runbook-config.ts';
 import { localTarget } from '../../../project/config/targets.ts';
-import { OpenedRecord } from '../../../project/results/open-record.ts';
+import type { OpenedRecord } from '../../../project/results/open-record.ts';
 import {
   type PreparedRuns,
   type PrepareOptions,
@@ -23,8 +23,6 @@ import {
 import { reportRun } from '../../../results/files/report-run.ts';
 import type { ReporterChoice } from '../../../results/files/reporter-option.ts';
 import type { JudgedTest } from '../../../results/record/judge.ts';
-import { type RunOptions, runRunbooks } from '../../../run/run.ts';
-import { describeEnvironment } from '../../../system/environment.ts';
 import { exitCodes, judgeRun } from '../../../system/exit-code.ts';
 import { type Io, isLive } from '../../../system/io.ts';
 import type { ChosenRuns } from './changed.ts';
@@ -62,22 +60,16 @@ export async function runCommand(
   if ((options.retry ?? 0) > 0 && prepared.plans.some(({ isLive: live }) => live))
     await io.stderr.write('note: on a target, `--retry` repeats no run that has begun a change\n');
   const { settings } = prepared.opened;
-  const { acceptEnds, step } = options;
+  const { acceptEnds } = options;
   if (acceptEnds && settings.config.record === undefined)
     throw new UserError(
       '`--accept-ends` writes to a record, and the config names none',
       'set `record` to the file that `runbook record` writes',
     );
   noteOwnOutputs(settings.folder, listReportFiles(choices, io.cwd));
-  const use = { isPartial: step !== undefined, acceptEnds };
-  const record = await OpenedRecord.open(settings, prepared.plans, use, io);
-  const { reused, ...chosen } = await choosePlans(prepared, record, options, io);
-  const connected = record?.connect(reused) ?? {};
-  const report = await withLiveRuns(prepared.opened, options, io, (runPlan) =>
-    runPlans({ ...prepared, ...chosen }, { ...connected, runPlan }, choices, options, io),
-  );
-  await record?.close();
-  if (acceptEnds && record) await acceptEndsOf(report, prepared, io);
+  const report = await chooseAndRun(prepared, choices, options, io);
+  if (acceptEnds && prepared.plans.every(({ target }) => target === undefined))
+    await acceptEndsOf(report, prepared, io);
   // `--failed` uses the last run of whole pages.
   if (options.step === undefined) await keepLastRun(report, io);
   if (report.outcome === 'skip' && report.totals.runbooks === 0 && !report.changed) {
@@ -89,6 +81,19 @@ export async function runCommand(
   // Everything else holds: what is wrong are pages, not the system.
   const isOnlyPages = prepared.wrong.length > 0 && report.totals.errored === 0;
   return code === exitCodes.error && isOnlyPages ? exitCodes.usage : code;
+}
+
+async function chooseAndRun(
+  prepared: PreparedRuns,
+  choices: readonly ReporterChoice[],
+  options: RunCommandOptions,
+  io: Io,
+): Promise<RunReport> {
+  await using engine = new Engine({ ...prepared, options, io });
+  const record = await engine.openRecord();
+  const { reused = [], ...chosen } = await choosePlans(prepared, record, options, io);
+  record?.reuse(reused);
+  return await runPlans({ ...prepared, ...chosen }, engine, choices, options, io);
 }
 
 function settleOptions(options: RunCommandOptions): PrepareOptions {
@@ -141,8 +146,8 @@ async function acceptEndsOf(report: RunReport, { opened }: PreparedRuns, io: Io)
 }
 
 async function runPlans(
-  { plans, wrong, env, gate, required, costOf, conclude }: PreparedRuns & Partial<ChosenRuns>,
-  hooks: Partial<RunOptions>,
+  { plans, wrong, gate, required, costOf, conclude }: PreparedRuns & Partial<ChosenRuns>,
+  engine: Engine,
   choices: readonly ReporterChoice[],
   options: RunCommandOptions,
   io: Io,
@@ -153,20 +158,15 @@ async function runPlans(
   const isScheduled = plans.length > 1 && (isWatched || (jobs ?? 1) !== 1);
   const durations = isScheduled ? await readDurations(report, io) : undefined;
   const keeper = options.keep ? new (await import('./keep/keeper.ts')).Keeper(retry) : undefined;
-  const events = runRunbooks(plans, {
-    env,
+  const deferTeardown = keeper?.deferTeardown;
+  const lead = { kind: 'nobody', gate, retries: retry, keepGoing, deferTeardown } as const;
+  const runs = plans.map((plan) => ({ plan, lead }));
+  const events = engine.runAll(runs, {
     wrong,
-    signal: io.signal,
-    environment: describeEnvironment(io),
     ...(jobs !== undefined && { jobs }),
-    ...(retry !== undefined && { retries: retry }),
     ...(bail !== undefined && { bail }),
-    ...(keepGoing !== undefined && { keepGoing }),
     ...(shard !== undefined && { shard }),
     ...(isWatched && { progressEveryMs: 1_000 }),
-    gate,
-    ...hooks,
-    deferTeardown: keeper?.deferTeardown,
     budgetMs: options.budget ?? options.sample,
     required,
     concludeChanges: conclude,

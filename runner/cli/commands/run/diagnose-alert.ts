@@ -1,5 +1,6 @@
 // `runbook run --alert FILE` without a path: follows the read-only steps of the alert's page on the live system.
 
+import { Engine } from '../../../engine/engine.ts';
 import { isUserError, UserError } from '../../../errors.ts';
 import {
   type AlertGroup,
@@ -24,8 +25,6 @@ import { count } from '../../../results/report/format-time.ts';
 import { fenced, markdownText } from '../../../results/report/markdown-text.ts';
 import { safeLine } from '../../../results/report/safe-lines.ts';
 import { shortenLines } from '../../../results/report/shorten.ts';
-import { runRunbooks } from '../../../run/run.ts';
-import { describeEnvironment } from '../../../system/environment.ts';
 import { exitCodes, judgeRun } from '../../../system/exit-code.ts';
 import type { Io } from '../../../system/io.ts';
 import type { RunCommandOptions } from './action.ts';
@@ -115,24 +114,12 @@ function tryInquiry(incident: AlertGroup, project: Project): Inquiry | UserError
 /** One after the other, in one report. */
 async function* runInquiries(
   inquiries: readonly Inquiry[],
-  { env }: Project,
+  { opened, env }: Project,
   io: Io,
 ): AsyncIterable<RunEvent> {
-  let current: Inquiry;
-  const events = runRunbooks(
-    inquiries.map(({ plan }) => plan),
-    {
-      env,
-      signal: io.signal,
-      environment: describeEnvironment(io),
-      keepsOutput: true,
-      gate: (visit) => current.gate(visit),
-      settleFor(wanted) {
-        current = inquiries.find(({ plan }) => plan === wanted) ?? current;
-        return current.settle;
-      },
-    },
-  );
+  const plans = inquiries.map(({ plan }) => plan);
+  await using engine = new Engine({ opened, plans, env, io });
+  const events = engine.runAll(inquiries);
   for await (const event of events)
     yield event.kind === 'run-finished' && inquiries.length === 0
       ? { ...event, report: { ...event.report, outcome: 'skip' } }

@@ -1,12 +1,13 @@
 // `runbook train`: runs a scenario with a person in the page's place, and keeps a record of the result.
+
 import { randomInt } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
+import { Engine } from '../../../engine/engine.ts';
+import type { Trainee } from '../../../engine/lead.ts';
 import { HostTrouble } from '../../../errors.ts';
 import type { PageOptions } from '../../../project/pages/open-pages.ts';
 import { findPageUrl } from '../../../project/pages/page-url.ts';
-import { environmentOf } from '../../../project/runs/prepare-runs.ts';
-import { runPlan } from '../../../run/run-plan.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import type { Io } from '../../../system/io.ts';
 import { stateFolder, writeState } from '../../../system/state-folder.ts';
@@ -34,8 +35,7 @@ export async function trainCommand(
   const { plan, opened } = chosen;
   await io.stderr.write('Preparing the exercise. This can take a few minutes…\n');
   let startedAt = '';
-  const context = { env: environmentOf(opened, io), signal: io.signal, emit: () => undefined };
-  const { report } = await runPlan(plan, context, async (run, phase, handed) => {
+  const act: Trainee['act'] = async (run, phase, handed) => {
     const briefing = formatBriefing(
       plan,
       handed,
@@ -45,7 +45,9 @@ export async function trainCommand(
     await (json ? io.stderr : io.stdout).write(run.values.masker.mask(briefing));
     startedAt = new Date().toISOString();
     await letPersonAct(run, phase, io, json);
-  });
+  };
+  await using engine = new Engine({ opened, plans: [plan], io });
+  const { report } = await engine.run(plan, { kind: 'trainee', act });
   if (io.signal.aborted) return exitCodes.interrupted;
   const { end, scenario, outcome, handOver, steps } = report;
   const own = steps.find(({ phase }) => phase === 'steps');

@@ -1,25 +1,21 @@
 // `runbook update`: runs the pages and replaces samples that no longer match with the observed output.
 
 import { resolve } from 'node:path';
-import { withLiveRuns } from '../../../incident/live/unattended-runs.ts';
+import { Engine } from '../../../engine/engine.ts';
 import type { Masker } from '../../../mask/masker.ts';
-import type { Plan } from '../../../model/plan.ts';
-import { type RunbookReport, type StepReport, waitsForPerson } from '../../../model/report.ts';
-import { stepKey } from '../../../model/route.ts';
-import { OpenedRecord } from '../../../project/results/open-record.ts';
+import { type RunbookReport, waitsForPerson } from '../../../model/report.ts';
 import {
   type PreparedRuns,
   type PrepareOptions,
   prepareRuns,
 } from '../../../project/runs/prepare-runs.ts';
-import type { PlanRunner } from '../../../run/context.ts';
 import { removeStaleRuns } from '../../../shell/run-folder.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../../system/io.ts';
 import { FileUpdate, filesOfPlan } from './file-update.ts';
 import { readPageFile, refuseReadOnly } from './page-file.ts';
 import { formatPage, formatStops, formatTotals, type PageOutcome } from './print-update.ts';
-import { runPage } from './run-page.ts';
+import { planUpdate, runPage } from './run-page.ts';
 
 export interface UpdateCommandOptions extends PrepareOptions {
   /** Also adds samples to steps that have none. Default false. */
@@ -55,9 +51,7 @@ export async function updateCommand(
   const done = new Set<string>();
   for (const [page, plans] of Map.groupBy(prepared.plans, ({ runbook }) => runbook.file)) {
     if (io.signal.aborted) break;
-    const ran = await withLiveRuns(prepared.opened, options, io, (runPlan) =>
-      runAndSettle(plans, files, { ...prepared, runPlan }, io),
-    );
+    const ran = await runAndSettle({ ...prepared, plans }, files, options, io);
     reports.push(...ran);
     done.add(page);
     const left = prepared.plans.filter(({ runbook }) => !done.has(runbook.file));
@@ -81,40 +75,23 @@ export async function updateCommand(
 
 /** Runs the plans of one page, and gives each step to the update of the file that has it. */
 async function runAndSettle(
-  plans: readonly Plan[],
+  prepared: PreparedRuns,
   files: ReadonlyMap<string, FileUpdate>,
-  { env, gate, opened, runPlan }: PreparedRuns & { readonly runPlan: PlanRunner },
+  options: UpdateCommandOptions,
   io: Io,
 ): Promise<readonly RunbookReport[]> {
+  const { gate } = prepared;
+  const plans = prepared.plans.map(planUpdate);
+  await using engine = new Engine({ ...prepared, plans, options, io });
   const maskers = new Set<Masker>();
   const met = new Set(plans.map(({ runbook }) => runbook.file));
-  // A run goes on where a test would have ended, so only its failures count.
-  const record = await OpenedRecord.open(opened.settings, plans, { isPartial: true }, io);
-  // The report of a step whose sample is replaced says that it passed.
-  const mismatched = new Set<string>();
-  const context = { env, signal: io.signal, gate, runPlan, onStep: () => undefined };
-  const ran = await runPage(plans, context, async (tried) => {
-    if (tried.verdict.outcome === 'fail') mismatched.add(stepKey(tried.phase.file, tried.step));
+  const ran = await runPage(plans, { engine, gate, signal: io.signal }, async (tried) => {
     maskers.add(tried.masker);
     met.add(tried.phase.file);
     return (await files.get(tried.phase.file)?.settle(tried)) ?? { verdict: tried.verdict };
   });
   for (const path of met) files.get(path)?.ended(ran, maskers);
-  for (const [at, plan] of plans.entries()) {
-    const report = ran.reports[at];
-    if (report) await record?.keep(plan, markMismatches(report, mismatched));
-  }
-  await record?.close();
   return ran.reports;
-}
-
-function markMismatches(report: RunbookReport, mismatched: ReadonlySet<string>): RunbookReport {
-  const hasFailed = (step: StepReport): boolean => mismatched.has(stepKey(step.file, step));
-  if (!report.steps.some(hasFailed)) return report;
-  const steps = report.steps.map((step) =>
-    hasFailed(step) ? { ...step, outcome: 'fail' as const } : step,
-  );
-  return { ...report, outcome: 'fail', steps };
 }
 
 function endOf(outcomes: readonly PageOutcome[], { check }: UpdateCommandOptions, io: Io): number {

@@ -1,11 +1,12 @@
 // Runs one page and passes the result of every step to a hook.
+import type { Engine } from '../../../engine/engine.ts';
 import { isImported } from '../../../model/imported.ts';
 import type { Plan } from '../../../model/plan.ts';
-import { type RunbookReport, type StepReport, waitsForPerson } from '../../../model/report.ts';
+import { type RunbookReport, waitsForPerson } from '../../../model/report.ts';
 import type { Step } from '../../../model/runbook.ts';
 import { hasOwnTrouble } from '../../../results/report/name.ts';
 import type { AfterStepHook } from '../../../run/after-step.ts';
-import type { PlanRunner, StepGate } from '../../../run/context.ts';
+import type { StepGate } from '../../../run/context.ts';
 import type { HeldBack } from '../../../run/stop-rule.ts';
 
 export interface PageRuns {
@@ -20,24 +21,20 @@ export interface PageRuns {
 export async function runPage(
   plans: readonly Plan[],
   context: {
-    readonly env: Readonly<Record<string, string>>;
+    readonly engine: Engine;
     readonly signal: AbortSignal;
     readonly gate?: StepGate | undefined;
-    readonly runPlan: PlanRunner;
-    readonly onStep: (report: StepReport) => void;
   },
   settle: AfterStepHook,
 ): Promise<PageRuns> {
-  const { env, signal, gate, runPlan } = context;
+  const { engine, signal, gate } = context;
   const reports: RunbookReport[] = [];
   for (const plan of plans) {
     /** The steps that did not hold, with their files. */
     const failedChecks = new Map<Step, string>();
-    const { report, heldBack } = await runPlan(withoutDefaultRisks(plan), {
-      ...{ env, signal, ...(gate && { gate }) },
-      emit: (event) => {
-        if (event.kind === 'step-finished') context.onStep(event.report);
-      },
+    const { report, heldBack } = await engine.run(plan, {
+      kind: 'nobody',
+      gate,
       settle: (tried) => {
         if (tried.verdict.outcome !== 'pass') failedChecks.set(tried.step, tried.phase.file);
         return settle(tried);
@@ -50,6 +47,11 @@ export async function runPage(
     if (stop !== undefined) return { reports, refusal: stop, isHeldBack: true };
   }
   return { reports };
+}
+
+/** Such a run goes on where a test would have ended, so only its failures count for the record. */
+export function planUpdate(plan: Plan): Plan {
+  return { ...withoutDefaultRisks(plan), variant: 'trial' };
 }
 
 /**

@@ -1,11 +1,10 @@
 // `runbook vacuity`: runs the pages and checks for each assertion that some other output would make it fail. Then it
 // checks for each scenario that its Outcome fails without the page, and that it refuses a hand-over that says nothing.
 
+import { Engine } from '../../../engine/engine.ts';
 import { NothingToDo } from '../../../errors.ts';
-import { withLiveRuns } from '../../../incident/live/unattended-runs.ts';
 import type { Plan } from '../../../model/plan.ts';
 import type { RunReport } from '../../../model/report.ts';
-import { OpenedRecord } from '../../../project/results/open-record.ts';
 import {
   type PreparedRuns,
   type PrepareOptions,
@@ -13,9 +12,7 @@ import {
 } from '../../../project/runs/prepare-runs.ts';
 import { formatLastOutput } from '../../../results/report/last-output.ts';
 import { safeLine } from '../../../results/report/safe-lines.ts';
-import type { AttemptedStep } from '../../../run/after-step.ts';
-import { type RunOptions, runRunbooks } from '../../../run/run.ts';
-import { describeEnvironment } from '../../../system/environment.ts';
+import type { AfterStepHook, AttemptedStep } from '../../../run/after-step.ts';
 import { exitCodes, judgeRun } from '../../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../../system/io.ts';
 import { hasOutcome } from './control/plan-control.ts';
@@ -46,11 +43,7 @@ export async function vacuityCommand(
     );
   const ledger = new Ledger();
   const report =
-    only === 'controls'
-      ? undefined
-      : await withLiveRuns(prepared.opened, options, io, (runPlan) =>
-          runAndExamine({ ...prepared, runPlan }, ledger, options, io),
-        );
+    only === 'controls' ? undefined : await runAndExamine(prepared, ledger, options, io);
   const start = performance.now();
   const controls =
     only === 'assertions' || io.signal.aborted
@@ -75,40 +68,30 @@ export async function vacuityCommand(
 
 /** Each run is examined as soon as it has finished, so that its output can be released. */
 async function runAndExamine(
-  { plans, env, gate, opened, runPlan }: PreparedRuns & Pick<RunOptions, 'runPlan'>,
+  prepared: PreparedRuns,
   ledger: Ledger,
-  { jobs, json, step }: VacuityCommandOptions,
+  options: VacuityCommandOptions,
   io: Io,
 ): Promise<RunReport> {
-  const tried = new Map<Plan, AttemptedStep[]>();
-  const record = await OpenedRecord.open(opened.settings, plans, { isPartial: !!step }, io);
-  const events = runRunbooks(plans, {
-    ...record?.connect(),
-    env,
-    gate,
-    runPlan,
-    signal: io.signal,
-    environment: describeEnvironment(io),
-    ...(jobs !== undefined && { jobs }),
-    settleFor: (plan) => {
-      const steps: AttemptedStep[] = [];
-      tried.set(plan, steps);
-      return (step) => {
-        steps.push(step);
-        return { verdict: step.verdict };
-      };
-    },
+  const { plans, gate } = prepared;
+  const { jobs = 1, json } = options;
+  await using engine = new Engine({ ...prepared, options, io });
+  const tried = new Map<Plan, AttemptedStep[]>(plans.map((plan) => [plan, []]));
+  const runs = plans.map((plan) => {
+    const settle: AfterStepHook = (step) => {
+      tried.get(plan)?.push(step);
+      return { verdict: step.verdict };
+    };
+    return { plan, lead: { kind: 'nobody', gate, settle } as const };
   });
+  const events = engine.runAll(runs, { jobs });
   const progress = json ? undefined : new Progress(io);
   const color = wantsColor(io.stdout, io.env);
   // Runs finish in the order of their plans.
   const left = [...plans];
   for await (const event of events) {
     await progress?.on(event);
-    if (event.kind === 'run-finished') {
-      await record?.close();
-      return event.report;
-    }
+    if (event.kind === 'run-finished') return event.report;
     if (event.kind !== 'runbook-finished') continue;
     const plan = left.shift();
     if (plan === undefined) throw new Error('A run ended without a plan');

@@ -1,6 +1,6 @@
 // One round of `runbook watch`: checks the affected pages and runs those without errors.
 
-import { withLiveRuns } from '../../../incident/live/unattended-runs.ts';
+import { Engine } from '../../../engine/engine.ts';
 import type { RunReport } from '../../../model/report.ts';
 import { findDiagnosticsSite } from '../../../project/config/diagnostics-site.ts';
 import { resolveTarget } from '../../../project/config/targets.ts';
@@ -15,18 +15,15 @@ import {
   printDiagnostics,
   summarize,
 } from '../../../project/pages/print-diagnostics.ts';
-import { OpenedRecord } from '../../../project/results/open-record.ts';
 import { enforcePolicy } from '../../../project/runs/enforce-policy.ts';
 import { policyGate } from '../../../project/runs/policy-gate.ts';
-import { consentOf, environmentOf } from '../../../project/runs/prepare-runs.ts';
+import { consentOf } from '../../../project/runs/prepare-runs.ts';
 import {
   type PlanningOptions,
   type SelectionOptions,
   selectRuns,
 } from '../../../project/runs/select-runs.ts';
 import { reportRun } from '../../../results/files/report-run.ts';
-import { runRunbooks } from '../../../run/run.ts';
-import { describeEnvironment } from '../../../system/environment.ts';
 import { type Io, wantsColor } from '../../../system/io.ts';
 
 export interface RoundOptions extends PageOptions, PlanningOptions, Pick<SelectionOptions, 'step'> {
@@ -121,22 +118,14 @@ async function runGood(
   const { plans, lacking } = await selectRuns(opened, how.paths, selection, { target, io });
   if (target !== undefined && !(await enforcePolicy(plans, target, consentOf({}), io)))
     return undefined;
-  const record = await OpenedRecord.open(opened.settings, plans, { isPartial: !!step }, io);
-  const runOptions = {
-    ...record?.connect(),
+  await using engine = new Engine({ opened, plans, options: how.options, io });
+  const gate = target && policyGate(target, consentOf({}), io);
+  const lead = { kind: 'nobody', gate, retries: retry } as const;
+  const runs = plans.map((plan) => ({ plan, lead }));
+  const events = engine.runAll(runs, {
     wrong: lacking,
-    env: environmentOf(opened, io),
-    gate: target && policyGate(target, consentOf({}), io),
-    signal: io.signal,
-    environment: describeEnvironment(io),
     ...(jobs !== undefined && { jobs }),
-    ...(retry !== undefined && { retries: retry }),
     ...(bail !== undefined && { bail }),
-  };
-  const report = await withLiveRuns(opened, how.options, io, (runPlan) => {
-    const events = runRunbooks(plans, { ...runOptions, runPlan });
-    return reportRun(events, [{ name: 'pretty' }], io, { showsAttempts: true });
   });
-  await record?.close();
-  return report;
+  return await reportRun(events, [{ name: 'pretty' }], io, { showsAttempts: true });
 }

@@ -1,10 +1,10 @@
 // Prints the control runs: a line for each, then each scenario that a useless page passes, and the totals.
 import pc from 'picocolors';
+import type { ControlKind } from '../../../../model/plan.ts';
 import { count } from '../../../../results/report/format-time.ts';
 import { safeLine } from '../../../../results/report/safe-lines.ts';
 import { shortenLine } from '../../../../results/report/shorten.ts';
 import type { VacuityControl, VacuityDocument } from '../../../../results/report/vacuity-schema.ts';
-import type { ControlKind } from './kinds.ts';
 
 const names = { idle: 'control', 'hand-over': 'hand-over control' } as const;
 

@@ -1,14 +1,13 @@
-// Runs each control that a scenario needs, unless it has a stored verdict.
+// Runs each control that a scenario needs, unless the record has a good one that still holds.
 
+import { Engine } from '../../../../engine/engine.ts';
+import type { ControlKind } from '../../../../model/plan.ts';
 import type { PreparedRuns } from '../../../../project/runs/prepare-runs.ts';
 import type { VacuityControl } from '../../../../results/report/vacuity-schema.ts';
-import { runRunbooks } from '../../../../run/run.ts';
-import { describeEnvironment } from '../../../../system/environment.ts';
 import { type Io, wantsColor } from '../../../../system/io.ts';
 import { Progress } from '../progress.ts';
 import { type ControlVerdict, requireAnswer } from './judge-control.ts';
-import { openKeptControls } from './kept-controls.ts';
-import { type ControlKind, type PlannedControl, planControls } from './kinds.ts';
+import { type PlannedControl, planControls } from './kinds.ts';
 import { hasOutcome } from './plan-control.ts';
 import { formatControl } from './print-controls.ts';
 
@@ -33,7 +32,8 @@ export async function runControls(
   const planned = prepared.plans.filter(hasOutcome).flatMap(planControls);
   if (planned.length === 0) return noControls;
   const reuses = reuse ?? prepared.opened.settings.config.reuse;
-  const store = reuses ? await openKeptControls(planned, prepared.opened.settings, io) : undefined;
+  await using engine = new Engine({ ...prepared, plans: planned.map(({ plan }) => plan), io });
+  const record = reuses && !fresh ? await engine.openRecord() : undefined;
   const progress = json ? undefined : new Progress(io);
   const controls: Record<ControlKind, VacuityControl[]> = { idle: [], 'hand-over': [] };
   const add = async ({ kind, plan }: PlannedControl, verdict: ControlVerdict) => {
@@ -43,25 +43,21 @@ export async function runControls(
   };
   const left: PlannedControl[] = [];
   for (const control of planned) {
-    const kept = fresh ? undefined : store?.find(control);
+    const report = record?.findControl(control.plan);
+    const kept = report && control.judge(report);
     if (control.exemption) await add(control, { result: 'exempt', ...control.exemption });
-    else if (kept) await add(control, { ...kept, reused: true });
+    else if (kept?.result === 'can-fail') await add(control, { ...kept, reused: true });
     else left.push(control);
   }
-  const plansToRun = left.map(({ plan }) => plan);
-  const events = runRunbooks(plansToRun, {
-    ...{ env: prepared.env, signal: io.signal, environment: describeEnvironment(io), jobs },
-    settleFor: () => requireAnswer,
-  });
-  for await (const event of events) {
+  const lead = { kind: 'nobody', settle: requireAnswer } as const;
+  const runs = left.map(({ plan }) => ({ plan, lead }));
+  for await (const event of engine.runAll(runs, { jobs })) {
     await progress?.on(event);
     if (event.kind !== 'runbook-finished') continue;
     // Runs finish in the order of their plans.
     const control = left.shift();
     if (control === undefined) throw new Error('A run ended without a plan');
-    const verdict = control.judge(event.report);
-    store?.keep(control, verdict);
-    await add(control, verdict);
+    await add(control, control.judge(event.report));
   }
   return controls;
 }

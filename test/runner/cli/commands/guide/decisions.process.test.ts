@@ -34,8 +34,8 @@ describe('a decision', () => {
     );
     expect(screen.shown()).not.toMatch(/Restarting takes|fire brigade/);
     const { stdout } = await runCli(folder, ['journal', journalPath(folder)]);
-    expect(stdout).toContain('matched `full on <DISK word>` → Free space');
-    expect(stdout).toContain('`start of docs/disk.md` **pass**');
+    expect(stdout).toContain('Row `full on <DISK word>`: Free space');
+    expect(stdout).toMatch(/`start of docs\/disk.md` \(.*\): as expected/);
   });
 
   test(

@@ -137,72 +137,40 @@ describe('a whole guided run', () => {
       - Page: \`disk.md\`, SHA-256 \`SHA\`
       - Target: local shell
       - Operator: alice on HOST
-      - From TIME to TIME
       - Outcome: reached the end, but 1 step did not pass
       - Changes in effect: \`stop-node\`, \`wipe-disk\` (begun, but did not succeed)
 
       ## Timeline
 
-      | Time | What | Details |
-      | --- | --- | --- |
-      | TIME | started | by alice |
-      | TIME | run \`find-node\` |  |
-      | TIME | \`find-node\` **pass** | 0 ms |
-      | TIME | \`NODE\` = \`node-7\` | captured from the output |
-      | TIME | run \`stop-node\` |  |
-      | TIME | \`stop-node\` **pass** | 0 ms |
-      | TIME | run \`wipe-disk\` |  |
-      | TIME | \`wipe-disk\` **fail** | 0 ms: Unexpected exit code \`1\`, expected \`0\` |
-      | TIME | continued after \`wipe-disk\` | mounted by hand \\| later |
-      | TIME | run \`verify\` |  |
-      | TIME | \`verify\` **pass** | 0 ms |
-      | TIME | ended | completed |
-
-      ## TIME \`find-node\`: pass
-
-      1. Find the node, line 25 of the page, unclassed.
-
-      \`\`\`bash
-      cat alert
-      \`\`\`
-
-      Standard output:
-
-      \`\`\`text
-      node-7 is full
-      \`\`\`
-
-      ## TIME \`stop-node\`: pass
-
-      2. Stop it, line 35 of the page, mutating.
-
-      \`\`\`bash
-      echo "$NODE" >stopped
-      \`\`\`
-
-      ## TIME \`wipe-disk\`: fail
-
-      3. Wipe its old disk, line 43 of the page, destructive.
-
-      Unexpected exit code \`1\`, expected \`0\`
-
-      \`\`\`bash
-      test -e mounted && touch wiped
-      \`\`\`
-
-      ## TIME \`verify\`: pass
-
-      Verification, line 51 of the page, unclassed.
-
-      \`\`\`bash
-      echo "$NODE has a new disk"
-      \`\`\`
-
-      Standard output:
-
-      \`\`\`text
-      node-7 has a new disk
-      \`\`\`
+      - TIME Started: \`alice\` on HOST
+      - TIME Started \`find-node\`
+      - TIME \`find-node\` (1. Find the node, line 25, unclassed): as expected, run automatically in 0 ms. \`NODE=node-7\`
+        \`\`\`bash
+        cat alert
+        \`\`\`
+        \`\`\`text
+        node-7 is full
+        \`\`\`
+      - TIME Started \`stop-node\`
+      - TIME \`stop-node\` (2. Stop it, line 35, mutating): as expected, run automatically in 0 ms
+        \`\`\`bash
+        echo "$NODE" >stopped
+        \`\`\`
+      - TIME Started \`wipe-disk\`
+      - TIME \`wipe-disk\` (3. Wipe its old disk, line 43, destructive): not as expected, run automatically in 0 ms. \`\` Unexpected exit code \`1\`, expected \`0\` \`\`
+        \`\`\`bash
+        test -e mounted && touch wiped
+        \`\`\`
+      - TIME \`wipe-disk\`: went on after it. \`mounted by hand | later\`
+      - TIME Started \`verify\`
+      - TIME \`verify\` (Verification, line 51, unclassed): as expected, run automatically in 0 ms
+        \`\`\`bash
+        echo "$NODE has a new disk"
+        \`\`\`
+        \`\`\`text
+        node-7 has a new disk
+        \`\`\`
+      - TIME The run in a terminal has ended: completed
       "
     `);
   });
@@ -221,10 +189,9 @@ hint: \`runbook run disk.md\` runs without asking
 
 function steadyMarkdown(text: string): string {
   return steady(text)
-    .replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, 'TIME')
-    .replaceAll(/\b\d\d:\d\d:\d\d\b/g, 'TIME')
+    .replaceAll(/\d{4}-\d\d-\d\d [\d:]+ UTC/g, 'TIME')
     .replaceAll(/[0-9a-f]{64}/g, 'SHA')
-    .replace(/(?<=alice on ).*/, 'HOST');
+    .replaceAll(/(?<=alice`? on ).*/g, 'HOST');
 }
 
 describe('a step in the background', () => {

@@ -139,8 +139,8 @@ test('a link from a terminal says who has done each step there', async () => {
   await inFolder(second.folder, ['guide', `https://docs.example/a/${link}`], () => undefined);
   const { who } = readJournal(first.folder).start.witness;
   const { stdout } = await second.runbook(`journal ${journalPath(second.folder)}`);
-  expect(stdout).toContain(`| started | by ${who}, taken over |`);
-  expect(stdout).toContain(`| \`ask\` **pass** | by hand, in the run of ${who} |`);
+  expect(stdout).toContain(`UTC Started: \`${who}, taken over\` on `);
+  expect(stdout).toContain(`\`ask\`: done, by hand, in the run of \`${who}\``);
 });
 
 test('a link sets no variable that the pages do not declare', async () => {

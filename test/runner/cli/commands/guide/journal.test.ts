@@ -194,26 +194,20 @@ test('the post-mortem survives backticks, bars, line ends and control characters
   const text = journalMarkdown(
     journal(entry, { at, kind: 'value', file, name: 'A', value: 'b`c', source: 'operator' }),
   );
-  expect(text.slice(text.indexOf('| 03:12:05'))).toMatchInlineSnapshot(`
-    "| 03:12:05 | started | by alice |
-    | 03:12:05 | \`a\` **fail** | 5 ms: x \\| y |
-    | 03:12:05 | \`A\` = \`\`b\`c\`\` | typed by the operator |
-
-    ## 03:12:05 \`a\`: fail
-
-    Look, line 3 of the page, read-only.
-
-    x | y
-
-    \`\`\`\`bash
-    echo \`\`\`
-    \`\`\`\`
-
-    Standard output:
-
-    \`\`\`text
-    a\\x1b[2Jb
-    \`\`\`
-    "
-  `);
+  expect(text.slice(text.indexOf('## Timeline'))).toBe(
+    [
+      '## Timeline',
+      '',
+      '- 2026-01-05 03:12:05 UTC Started: `alice` on `ops-1`',
+      '- 2026-01-05 03:12:05 UTC `a` (Look, line 3, read-only): not as expected, run automatically in 5 ms. `x | y`',
+      '  ````bash',
+      '  echo ```',
+      '  ````',
+      '  ```text',
+      '  a\\x1b[2Jb',
+      '  ```',
+      '- 2026-01-05 03:12:05 UTC Set `` A=b`c ``',
+      '',
+    ].join('\n'),
+  );
 });

@@ -4,14 +4,14 @@ import {
   type PageProse,
   readPageProse,
 } from '../../../../../runner/incident/screens/page-prose.ts';
-import { parseMarkdown } from '../../../../../runner/page/parse/markdown.ts';
+import { parseProse } from '../../../../../runner/incident/screens/parse-prose.ts';
 
 /** `@a` on a line of its own is a step, `@!a` one of a remedy. */
 function read(page: string): { readonly prose: PageProse; readonly at: (name: string) => number } {
   const source = page.replaceAll(/^@(!?\w+)$/gm, '```bash $1\nx\n```');
   const lines = source.split('\n');
   const fences = lines.flatMap((line, index) => (line.startsWith('```bash') ? [index + 1] : []));
-  const prose = readPageProse(parseMarkdown(source), {
+  const prose = readPageProse(parseProse(source), {
     width: 40,
     colors: pc.createColors(false),
     steps: new Set(fences),

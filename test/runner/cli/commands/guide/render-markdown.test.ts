@@ -2,15 +2,15 @@ import * as fc from 'fast-check';
 import pc from 'picocolors';
 import stringWidth from 'string-width';
 import { describe, expect, test } from 'vitest';
+import { parseProse } from '../../../../../runner/incident/screens/parse-prose.ts';
 import {
   type Rendered,
   renderBlocks,
 } from '../../../../../runner/incident/screens/render-markdown.ts';
 import { escapeControls } from '../../../../../runner/model/escape-controls.ts';
-import { parseMarkdown } from '../../../../../runner/page/parse/markdown.ts';
 
 function render(markdown: string, width = 40, steps: readonly number[] = []): readonly Rendered[] {
-  return renderBlocks(parseMarkdown(markdown).children, {
+  return renderBlocks(parseProse(markdown).children, {
     width,
     colors: pc.createColors(false),
     steps: new Set(steps),
@@ -19,6 +19,18 @@ function render(markdown: string, width = 40, steps: readonly number[] = []): re
 }
 
 const shown = (markdown: string, width?: number): string => render(markdown, width).join('\n');
+
+test.each([
+  [':::danger\nAll are logged out.\n:::', '│ Danger\n│ All are logged out.'],
+  [
+    ':::caution[No way back]\nAsk db:5432 first.\n:::',
+    '│ Caution: No way back\n│ Ask db:5432 first.',
+  ],
+  ['> [!WARNING]\n> All are *logged* out.', '│ Warning\n│ All are logged out.'],
+  ['> [!NOTE]\n>\n> - One', '│ Note\n│ • One'],
+])('a callout has a title in place of its marks: %j', (markdown, expected) => {
+  expect(shown(markdown)).toBe(expected);
+});
 
 describe('a paragraph', () => {
   test('is wrapped at the width; a word that is longer stands whole, so that it can be copied', () => {

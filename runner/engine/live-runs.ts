@@ -1,0 +1,104 @@
+// Runs a plan with its lock and its journal, and says at the end what it has left behind.
+
+import { isHostTrouble, isUserError } from '../errors.ts';
+import type { EarlyEnd } from '../incident/live/journal/recorder.ts';
+import type { LiveRequest } from '../incident/live/live-request.ts';
+import { type LiveEnd, LiveRun } from '../incident/live/live-run.ts';
+import type { Plan } from '../model/plan.ts';
+import type { RunbookReport } from '../model/report.ts';
+import { safeLine } from '../results/report/safe-lines.ts';
+import type { RunbookContext, RunbookResult } from '../run/context.ts';
+import { isBad } from '../run/outcome.ts';
+import { runPlan } from '../run/run-plan.ts';
+import { reportPlanNotRun } from '../run/run-with-retries.ts';
+import type { Operator } from './lead.ts';
+import { lookAhead, refuseByPolicy } from './policy.ts';
+
+/** Throws a `UserError` if a colleague has the page. */
+export async function runAttended(
+  request: LiveRequest,
+  operator: Operator,
+  context: RunbookContext,
+): Promise<RunbookResult> {
+  const live = await LiveRun.begin(request);
+  let end: LiveEnd = { how: 'interrupted' };
+  try {
+    const { decide, conclude, ...orders } = await operator.begin(live);
+    const result = await runPlan(request.plan, {
+      ...context,
+      ...orders,
+      masker: live.variables.masker,
+      lead: decide,
+      onHalt: live.recorder.halt,
+      onBind: live.briefer.bind,
+    });
+    end = conclude(result.report);
+    return result;
+  } finally {
+    operator.onEnd(await live.end(end));
+  }
+}
+
+/** `onEnd` gets the lines about the changes in effect, however the run has ended. */
+export async function runUnattendedLive(
+  request: LiveRequest,
+  context: RunbookContext,
+  onEnd: (aftermath: readonly string[]) => void,
+): Promise<RunbookResult> {
+  const { plan, io } = request;
+  let live: LiveRun;
+  try {
+    refuseByPolicy(plan, context.gate);
+    live = await LiveRun.begin(request);
+  } catch (error) {
+    return reportRefusal(plan, context, error);
+  }
+  const { recorder, variables, journal } = live;
+  let end: LiveEnd = { how: 'interrupted' };
+  try {
+    for (const text of live.listWarnings()) await io.stderr.write(`note: ${safeLine(text)}\n`);
+    const result = await runPlan(plan, {
+      ...context,
+      masker: variables.masker,
+      gate: lookAhead(context.gate),
+      recorder,
+      onHalt: recorder.halt,
+      emit(event) {
+        if (event.kind === 'step-revised') recorder.revise(event.report);
+        context.emit(event);
+      },
+    });
+    end = describeEnd(result.report, recorder.early, context.signal);
+    return result;
+  } finally {
+    const lines = await live.end(end);
+    if (lines.length > 0) onEnd(['', `Journal: ${safeLine(journal.path)}`, ...lines]);
+  }
+}
+
+/** A page that is refused or locked, or whose journal cannot be written, keeps only itself from running. */
+function reportRefusal(plan: Plan, { emit }: RunbookContext, error: unknown): RunbookResult {
+  if (!isUserError(error) && !isHostTrouble(error)) throw error;
+  const reason = [error.message, isUserError(error) && error.hint].filter(Boolean).join('; ');
+  const emitOthers: typeof emit = (event) => {
+    if (event.kind !== 'runbook-finished') emit(event);
+  };
+  const report = reportPlanNotRun(plan, 'error', reason, emitOthers, 'The run has not begun');
+  return { report, bash: '' };
+}
+
+function describeEnd(
+  { steps, handOver, outcome }: RunbookReport,
+  early: EarlyEnd | undefined,
+  signal: AbortSignal,
+): LiveEnd {
+  const step = steps.find(isBad)?.id;
+  if (signal.aborted) return { how: 'interrupted', step };
+  if (early !== undefined) return { how: 'completed', early };
+  // A person can go on at a step that is done by hand, or that needs their consent.
+  if (handOver !== undefined) {
+    const { step: at, reason } = handOver;
+    return { how: 'quit', step: at, early: { kind: 'escalation', step: at, reason } };
+  }
+  return isBad({ outcome }) ? { how: 'failed', step } : { how: 'completed' };
+}

@@ -1,0 +1,157 @@
+// Writes the entries of an incident as the timeline of a post-mortem, whether a browser or a journal has them. Whatever
+// a link or a paste has brought stands in code.
+import { maskForms } from '../../mask/secrets.ts';
+import { escapeControls } from '../../model/escape-controls.ts';
+import type { Entry, EntryOf, Witness } from './entries.ts';
+
+export type StepEntry = EntryOf<'copy' | 'jump' | 'result'>;
+
+/** What the pages or the journal add to an entry. All but the command is Markdown. */
+export interface StepFacts {
+  readonly name: string;
+  /** For an entry that has none of its own. */
+  readonly command?: string | undefined;
+  /** What the row has matched, and where it leads. */
+  readonly row?: string | undefined;
+  readonly isOutOfOrder?: boolean | undefined;
+  /** The checks that a person has gone on against, as a sentence that follows the entry's own. */
+  readonly override?: string;
+}
+
+/** Returns one item of a list for each entry. */
+export function writeTimeline(
+  entries: readonly Entry[],
+  factsOf: (entry: StepEntry) => StepFacts,
+): readonly string[] {
+  return entries.map((entry, index) => {
+    const isOfStep = entry.kind === 'copy' || entry.kind === 'jump' || entry.kind === 'result';
+    const text = isOfStep
+      ? describeStep(entry, factsOf(entry), entries[index - 1])
+      : describeEvent(entry);
+    return writeItem(entry.at, text);
+  });
+}
+
+/** Returns an item that begins with a time such as `2026-12-21 03:12:09 UTC`. */
+export function writeItem(at: string, text: string): string {
+  return `- ${new Date(at).toISOString().slice(0, 19).replace('T', ' ')} UTC ${text}`;
+}
+
+export function nameWitness({ who, host }: Witness): string {
+  return `${quoteCode(who)} on ${quoteCode(host)}`;
+}
+
+/** A condition has backticks of its own, but one from a link cannot be trusted to stand in them. */
+export function nameRow(condition: string): string {
+  return `Row ${quoteCode(condition.replaceAll('`', ''))}`;
+}
+
+function describeEvent(entry: Exclude<Entry, StepEntry>): string {
+  switch (entry.kind) {
+    case 'value': {
+      const source = entry.source === 'parameter' ? ', as a parameter' : '';
+      return `Set ${listValues({ [entry.name]: entry.value })}${source}`;
+    }
+    case 'resume': {
+      const what = entry.mode === 'undo' ? 'Began to undo the changes' : 'Returned to the incident';
+      return entry.witness ? `${what}: ${nameWitness(entry.witness)}` : what;
+    }
+    case 'close': {
+      if (!entry.how) return 'Closed the incident';
+      const where = entry.step ? ` at ${quoteCode(entry.step)}` : '';
+      return `The run in a terminal has ended: ${entry.how}${where}`;
+    }
+    case 'back':
+      return 'Withdrew the last result';
+    case 'import':
+      return 'Continued from a link or a file. The entries above came with it';
+  }
+}
+
+/** Says what has happened at a step, with its command and its output if it has them. */
+function describeStep(entry: StepEntry, facts: StepFacts, previous: Entry | undefined): string {
+  const { name, override = '' } = facts;
+  if (entry.kind === 'jump') return `Went to ${name}${override}`;
+  const command = quoteBlock(findLanguage(entry), entry.command ?? facts.command);
+  if (entry.kind === 'copy') return `${entry.source ? 'Started' : 'Copied'} ${name}${command}`;
+
+  const sentences = [
+    describeResult(entry, previous) + (facts.isOutOfOrder ? ', not the next step' : ''),
+    facts.row ?? (entry.row && nameRow(entry.row)),
+    entry.reason && quoteCode(entry.reason),
+    listValues(entry.captured ?? {}),
+  ];
+  const isShown = entry.source === 'reuse' || hasSameCommand(entry, previous);
+  const errors = quoteBlock('text', entry.details?.stderr);
+  return [
+    `${name}: ${sentences.filter(Boolean).join('. ')}${override}`,
+    isShown ? '' : command,
+    quoteBlock('text', entry.output),
+    errors && `\n  Standard error:${errors}`,
+  ].join('');
+}
+
+function findLanguage(entry: EntryOf<'copy' | 'result'>): string {
+  const details = entry.kind === 'result' ? entry.details : undefined;
+  if (details?.byHand ?? entry.byHand) return 'text';
+  return details?.language?.replaceAll(/[^\w+-]/g, '') ?? 'bash';
+}
+
+/** A command that the entry above has shown is not repeated. */
+function hasSameCommand(entry: EntryOf<'result'>, previous: Entry | undefined): boolean {
+  if (previous?.kind !== 'copy' && previous?.kind !== 'result') return false;
+  return previous.step === entry.step && previous.command === entry.command;
+}
+
+/** Says how a step has ended and who has judged that, as in “as expected, output pasted”. */
+function describeResult(entry: EntryOf<'result'>, previous: Entry | undefined): string {
+  const { source, outcome, row, doubt, details, who } = entry;
+  const lead = who === undefined ? '' : `, in the run of ${quoteCode(who)}`;
+  if (source === 'runner' && outcome === 'skip') {
+    const wasTried = previous?.kind === 'result' && previous.step === entry.step;
+    return `${wasTried ? 'went on after it' : 'skipped'}${lead}`;
+  }
+  const isByHand = details?.byHand ?? entry.byHand;
+  const duration = details ? ` in ${Math.round(details.durationMs)} ms` : '';
+  const how = {
+    paste: 'output pasted',
+    click: 'marked by the operator',
+    reuse: 'same output as above',
+    runner: isByHand ? 'by hand' : `run automatically${duration}`,
+  }[source];
+  const verdict = {
+    pass: row || isByHand || source === 'click' ? 'done' : 'as expected',
+    fail: 'not as expected',
+    skip: 'skipped',
+    unjudged: doubt ? 'questioned' : 'not checked',
+  }[outcome];
+  return `${verdict}, ${how}${lead}`;
+}
+
+export function listValues(values: Readonly<Record<string, string>>): string {
+  return Object.entries(values)
+    .map(([name, value]) => quoteCode(maskForms(`${name}=${value}`)))
+    .join(', ');
+}
+
+/** Returns more backticks than the text has in a row, so that it cannot end its own code. */
+function findFence(text: string, least: number): string {
+  let length = least;
+  for (const [run] of text.matchAll(/`+/g)) length = Math.max(length, run.length + 1);
+  return '`'.repeat(length);
+}
+
+/** Returns text as inline code on one line. */
+export function quoteCode(text: string): string {
+  const fence = findFence(text, 1);
+  const space = fence.length > 1 || text === '' ? ' ' : '';
+  return `${fence}${space}${escapeControls(text.replaceAll(/[\t\r\n]/g, ' '))}${space}${fence}`;
+}
+
+/** Returns text as a code block inside a list item, masked, and with its control characters made visible. */
+function quoteBlock(language: string, text: string | undefined): string {
+  if (!text) return '';
+  const shown = escapeControls(maskForms(text).replaceAll('\r\n', '\n')).trimEnd();
+  const fence = findFence(shown, 3);
+  return ['', fence + language, ...shown.split('\n'), fence].join('\n  ');
+}
