@@ -43,7 +43,11 @@ jobs:
       since: ${{ github.event_name != 'schedule' && needs.base.outputs.commit || '' }}
   publish:
     needs: verify
-    if: ${{ !cancelled() && needs.verify.outputs.built == 'true' }}
+    # GitHub Pages is public even if the repository is not. Such a repository is only published once its variable
+    # ALLOW_PUBLIC_RUNBOOKS is true.
+    if: >-
+      !cancelled() && needs.verify.outputs.built == 'true' &&
+      (github.event.repository.visibility == 'public' || vars.ALLOW_PUBLIC_RUNBOOKS == 'true')
     runs-on: ubuntu-latest
     permissions:
       pages: write
@@ -65,6 +69,11 @@ jobs:
           echo "::error::Run: npm pkg set homepage=$BASE_URL && npm run reference"
           exit 1
       - uses: actions/upload-pages-artifact@v5
-        with: { path: dist }
+        with:
+          path: dist
+          # A repeated job uploads the site again, and Pages refuses two artifacts of one name.
+          name: pages-${{ github.run_attempt }}
       - id: deploy
         uses: actions/deploy-pages@v5
+        with:
+          artifact_name: pages-${{ github.run_attempt }}

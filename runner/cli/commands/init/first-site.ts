@@ -77,17 +77,32 @@ export function firstSite({ pages, url }: Layout): readonly FirstFile[] {
   ];
 }
 
+const uploadSite = `      - uses: actions/upload-pages-artifact@v5
+        if: \${{ !cancelled() }}
+        id: site
+        with:
+          path: dist
+          # A repeated job uploads the site again, and Pages refuses two artifacts of one name.
+          name: site-\${{ github.run_attempt }}
+`;
+
 const publishJob = `
   publish:
     needs: test
     # Also after a failure: operators should see that a page is no longer true.
-    if: \${{ !cancelled() && needs.test.outputs.site && github.event_name != 'pull_request' }}
+    # GitHub Pages is public even if the repository is not. Such a repository is only published once you set its variable
+    # ALLOW_PUBLIC_RUNBOOKS to true.
+    if: >-
+      !cancelled() && needs.test.outputs.site && github.event_name != 'pull_request' &&
+      (github.event.repository.visibility == 'public' || vars.ALLOW_PUBLIC_RUNBOOKS == 'true')
     runs-on: ubuntu-24.04
     permissions: { pages: write, id-token: write }
     environment: github-pages
     timeout-minutes: 15
     steps:
       - uses: actions/deploy-pages@v5
+        with:
+          artifact_name: \${{ needs.test.outputs.site }}
 `;
 
 /** An archive, because the cache action runs without root, and an image needs its owners and attributes. */
@@ -164,7 +179,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
 `,
-    hasSite && `    outputs:\n      site: \${{ steps.site.outputs.artifact_id }}\n`,
+    hasSite &&
+      `    outputs:\n      site: \${{ steps.site.outputs.artifact_id && format('site-{0}', github.run_attempt) }}\n`,
     `    steps:
       - uses: actions/checkout@v6
         # The whole history: a site reads the dates and earlier addresses of its pages from it.
@@ -194,8 +210,7 @@ jobs:
     (hasLab || hasKubernetes) && run('sudo chown -R "$USER" .') + anyway,
     saveResults,
     hasSite && run('npx --no astro build') + anyway,
-    hasSite &&
-      `      - uses: actions/upload-pages-artifact@v5\n${anyway}        id: site\n        with: { path: dist }\n${publishJob}`,
+    hasSite && uploadSite + publishJob,
   ];
   return { path: '.github/workflows/runbooks.yml', text: parts.filter(Boolean).join('') };
 }
