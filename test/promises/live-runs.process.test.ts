@@ -311,6 +311,19 @@ test('a change that has failed is not repeated unasked, except on another host o
   expect(effects()).toEqual(['a', 'b', 'undo a', 'a']);
 });
 
+test('a change is not made unasked while the journal of the last run cannot be read', async () => {
+  const { folder, runbook, effects } = await livePage(pause + failing);
+  await runbook('run a.md --target here');
+  const path = journalPath(folder);
+  writeFileSync(join(folder, path), 'damaged\n');
+  for (const _ of ['first', 'second'])
+    expect(await runbook('run a.md --target here')).toMatchObject({
+      exitCode: 4,
+      stdout: expect.stringContaining(path),
+    });
+  expect(effects()).toEqual(['pause']);
+});
+
 test('a holder that falls silent loses the lock, and makes no further change once another has it', {
   tags: ['full'],
 }, async () => {

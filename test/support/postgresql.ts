@@ -39,17 +39,18 @@ export async function startPostgresql() {
   const env = { PGHOST: socket, PGUSER: 'tester', PGDATABASE: 'postgres' };
   const query = async (sql: string): Promise<string> =>
     (await execa(`${programs}/psql`, ['-XAtc', sql], { env, extendEnv: false })).stdout;
-  const stop = async (): Promise<void> => {
+  /** Resolves to the server's log. */
+  const stop = async (): Promise<string> => {
     server.kill('SIGQUIT');
-    await server;
+    const { stderr } = await server;
     rmSync(socket, { recursive: true, force: true });
+    return stderr;
   };
   const deadline = Date.now() + 30_000;
   await pollUntil(() => existsSync(join(socket, '.s.PGSQL.5432')), 30_000);
   while (!(await query('SELECT 1').catch(() => ''))) {
     if (Date.now() < deadline) continue;
-    await stop();
-    throw new Error(`PostgreSQL has not started: ${(await server).stderr}`);
+    throw new Error(`PostgreSQL has not started: ${await stop()}`);
   }
   return { env, query, stop };
 }

@@ -1,12 +1,13 @@
 // Keeps an unattended run from repeating the changes of a run that has stopped halfway. A second try would save the
 // first one's result as the old state, and the original would be gone.
 import { resolve } from 'node:path';
+import { isUserError } from '../../errors.ts';
 import type { Plan } from '../../model/plan.ts';
 import { usedNames } from '../../model/used-names.ts';
 import type { Values } from '../../plan/walk/state.ts';
 import type { StepVisit } from '../../run/visit.ts';
 import { listChangesInEffect, nameChange } from './journal/changes.ts';
-import { isSamePlace, listJournals, type StoredJournal } from './journal/file.ts';
+import { isSamePlace, listJournals, refuseUnreadable, type StoredJournal } from './journal/file.ts';
 import { listOtherValues } from './journal/find.ts';
 import { listStepEntries, type StepEntry } from './journal/step-entries.ts';
 
@@ -40,10 +41,24 @@ export class HalfDoneRuns {
       Object.entries(entry.each ?? {}).every(([name, value]) => elements[name] === value);
     const others = this.#listOthers().filter((run) => listOtherValues(run, values).length === 0);
     const last = others.find((run) => listStepEntries(run).some(isSame));
+    const unreadable = this.#findUnreadable(visit.phase.file, last);
+    if (unreadable !== undefined) return unreadable;
     const change = last && listChangesInEffect(last).findLast(isSame);
     if (!last || !change || !hasStoppedHalfway(last) || this.#isRolledBack(last)) return undefined;
     this.found = last;
     return `An earlier run has stopped halfway with ${nameChange(change)} in effect, so that change is not repeated unasked`;
+  }
+
+  /** A later run of this page, or of the one with the change, may have stopped halfway without anybody knowing. */
+  #findUnreadable(file: string, last: StoredJournal | undefined): string | undefined {
+    try {
+      for (const page of new Set([this.#plan.runbook.file, file]))
+        refuseUnreadable(page, this.#cwd, last);
+      return undefined;
+    } catch (error) {
+      if (!isUserError(error)) throw error;
+      return `${error.message}. That run may have stopped halfway, so no change is made unasked. Use \`runbook guide\`, or move the journal away`;
+    }
   }
 
   /** Newest first. They may be of any page, because several may lead to the same remedy. */

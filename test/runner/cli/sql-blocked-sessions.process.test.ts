@@ -11,7 +11,7 @@ const update = 'UPDATE jobs SET n = 2;';
 /** Runs the page as `role`, after one session has typed `blocker`, and while another waits with `request`. */
 async function runPage(blocker: string, request: string, role = 'tester') {
   const server = await startPostgresql();
-  onTestFinished(server.stop);
+  onTestFinished(async () => void (await server.stop()));
   await server.query('CREATE TABLE jobs AS SELECT 1 AS n; CREATE ROLE plain LOGIN');
   const type = (text: string) => {
     const session = execa('psql', ['-X'], { env: server.env, reject: false });
