@@ -28,7 +28,7 @@ export interface Workplace {
   readonly io: Io;
 }
 
-type Listener = Partial<Pick<RunbookContext, 'emit' | 'signal'>>;
+type Listener = Partial<Pick<RunbookContext, 'emit' | 'signal' | 'alone'>>;
 
 export class Engine implements AsyncDisposable {
   readonly #workplace: Workplace;
@@ -45,7 +45,7 @@ export class Engine implements AsyncDisposable {
 
   async run(plan: Plan, lead: Lead, listener: Listener = {}): Promise<RunbookResult> {
     const { emit = () => undefined, signal = this.#workplace.io.signal } = listener;
-    const context = { env: this.#env, emit, signal };
+    const context = { env: this.#env, emit, signal, alone: listener.alone };
     switch (lead.kind) {
       case 'nobody':
         return await this.#runUnattended(plan, lead, context);
@@ -76,12 +76,10 @@ export class Engine implements AsyncDisposable {
     if (runs.some(({ lead }) => lead.kind === 'nobody')) await this.openRecord();
     const executor: Executor = {
       reuse: (plan, emit) => reuseVerdict(plan, { record: this.#record, env }, emit),
-      run: (plan, { alone, ...listener }) => {
+      run: (plan, listener) => {
         const lead = leads.get(plan);
         if (lead === undefined) throw new Error('The schedule has started an unknown plan');
-        const { gate } = lead;
-        if (gate === undefined) return this.run(plan, lead, listener);
-        return this.run(plan, { ...lead, gate: (visit) => gate({ ...visit, alone }) }, listener);
+        return this.run(plan, lead, listener);
       },
     };
     const environment = schedule.environment ?? describeEnvironment(io);

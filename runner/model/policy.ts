@@ -12,6 +12,10 @@ export interface PolicyConfig {
   readonly mutating?: PolicyDecision;
   /** Steps that destroy something on the target. Never freer than `mutating`. Default: `confirm`. */
   readonly destructive?: PolicyDecision;
+  /** A colleague must approve each step of this class, and each of a more dangerous one. Default: only those that say so. */
+  readonly secondPerson?: 'mutating' | 'destructive';
+  /** Whether an operator who reaches no second person may go on with a reason. Default true. */
+  readonly breakGlass?: boolean;
 }
 
 /** A policy as the config writes it. */
@@ -40,6 +44,15 @@ export function policyOf(policy: StatedPolicy = {}): Policy {
   const { unclassed = 'confirm', destructive = 'confirm' } = policy;
   const { mutating = strictest('confirm', unclassed) } = policy;
   return { unclassed, mutating, destructive: strictest(mutating, destructive) };
+}
+
+/** Returns what a policy says about a second person. The presets say nothing. */
+export function readApprovalRules(
+  policy: StatedPolicy = {},
+): Pick<PolicyConfig, 'secondPerson' | 'breakGlass'> {
+  if (typeof policy === 'string') return {};
+  const { secondPerson, breakGlass } = policy;
+  return { ...(secondPerson && { secondPerson }), ...(breakGlass !== undefined && { breakGlass }) };
 }
 
 /** Returns the policy after `--allow`, which turns the refusal of a class into a question. */

@@ -83,6 +83,8 @@ export interface Step {
   readonly mergesStderr?: boolean;
   /** Whether only a person can do it, so that it is never executed. Absent: no. */
   readonly isByHand?: boolean;
+  /** In a live run, a colleague must approve it. Absent: only if the policy says so. */
+  readonly needsSecondPerson?: true;
   /** Whether it is a step by hand for which no other step has to wait. Absent: no. */
   readonly isForLater?: boolean;
   /** The loops around it, the outermost first. Absent: none. */

@@ -3,7 +3,13 @@
 // whole page or ask a person, and `RunState` asks again before it executes any step.
 
 import { isTest, mayChange, type Plan, type PlannedTarget } from '../model/plan.ts';
-import { type AllowedClass, type PolicyDecision, policyOf, strictest } from '../model/policy.ts';
+import {
+  type AllowedClass,
+  type PolicyDecision,
+  policyOf,
+  readApprovalRules,
+  strictest,
+} from '../model/policy.ts';
 import { routedSteps } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
 import { classOf, describeClass } from '../model/step-class.ts';
@@ -27,6 +33,18 @@ export function decide(step: Step, plan: Plan): PolicyDecision {
   }
   if (isTest(plan) || plan.isLocal) return 'run';
   return classOf(step) === 'unclassed' && onlyReads(step) ? 'run' : 'refuse';
+}
+
+/** Whether a colleague must approve the step before it runs on a live system. */
+export function needsSecondPerson(step: Step, plan: Plan): boolean {
+  if (isTest(plan) || step.skipReason !== undefined || step.isByHand) return false;
+  if (step.needsSecondPerson) return true;
+  const { secondPerson } = readApprovalRules(plan.target?.policy);
+  if (secondPerson === undefined) return false;
+  // Nobody has said that a step without a class changes nothing.
+  return secondPerson === 'mutating'
+    ? classOf(step) !== 'read-only'
+    : classOf(step) === secondPerson;
 }
 
 /** The classes whose decisions apply. A step that nobody classed stays one when a change is recognised in it. */

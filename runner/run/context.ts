@@ -26,7 +26,7 @@ export interface GateVisit extends StepVisit {
   /** From the shell. Not masked. */
   readonly read: (names: readonly string[]) => Promise<Bindings>;
   readonly masker: Masker;
-  readonly alone?: Alone;
+  readonly alone?: Alone | undefined;
 }
 
 /** Holds back all output of the run, and all other questions, until `ask` has ended. */
@@ -94,6 +94,8 @@ export interface RunbookContext {
   readonly tracing?: 'output' | 'digests' | undefined;
   /** Asked before each of the page's steps in a run without `lead`. Without either, no step runs that needs a confirmation. */
   readonly gate?: StepGate | undefined;
+  /** For the gate's questions, where several runs share a terminal. Default: none. */
+  readonly alone?: Alone | undefined;
   /** Wraps each phase that is not skipped. Default: none. */
   readonly aroundPhase?: PhaseHook | undefined;
   /** Asked before each Teardown. Default: all run. */

@@ -4,6 +4,7 @@ import type { Masker } from '../mask/masker.ts';
 import type { StepReport } from '../model/report.ts';
 import type { ShellParts } from '../model/shell-parts.ts';
 import type { Bindings } from '../plan/walk/state.ts';
+import type { GateVisit } from './context.ts';
 import type { StepVisit } from './visit.ts';
 
 export interface RunStepOptions {
@@ -115,6 +116,6 @@ export interface Recorder {
     execute: () => Promise<Ran>,
   ) => Promise<Ran>;
   /** Resolves to the reason why a run that nobody leads must leave the step to a person, if there is one. */
-  readonly findObjection: (visit: StepVisit) => Promise<string | undefined>;
+  readonly findObjection: (visit: GateVisit) => Promise<string | undefined>;
   readonly pass: (visit: StepVisit, passing: Passing) => void;
 }

@@ -137,16 +137,19 @@ async function take(
   }
   const replaced = await findReplaced(run, visit, shell);
   const askedAt = performance.now();
+  const { gate, recorder, alone } = run.context;
+  const asked = {
+    ...visit,
+    plan: run.plan,
+    values,
+    replaced: [...replaced.keys()],
+    read,
+    masker,
+    alone,
+  };
   const refusal =
     phase.kind === 'steps'
-      ? ((await run.context.gate?.({
-          ...visit,
-          plan: run.plan,
-          values,
-          replaced: [...replaced.keys()],
-          read,
-          masker,
-        })) ?? (await run.context.recorder?.findObjection(visit)))
+      ? ((await gate?.(asked)) ?? (await recorder?.findObjection(asked)))
       : undefined;
   if (limit) limit.endsAt += performance.now() - askedAt;
   if (step.isByHand) return takeByHand(run, visit, session);

@@ -30,6 +30,7 @@ interface Fact {
   readonly name:
     | 'hand'
     | 'risk'
+    | 'second-person'
     | 'undo'
     | 'background'
     | 'repeat'
@@ -47,6 +48,7 @@ function facts(step: Step, t: StepText): readonly Fact[] {
   if (step.isByHand) list.push({ name: 'hand', text: t('step.byHand') });
   if (risk !== 'read-only' && risk !== 'unclassed')
     list.push({ name: 'risk', value: risk, text: t(`step.${risk}`) });
+  if (step.needsSecondPerson) list.push({ name: 'second-person', text: t('step.secondPerson') });
   if (step.noUndo?.kind === 'impossible')
     list.push({ name: 'undo', text: t('step.impossible', step.noUndo) });
   if (background !== undefined) {

@@ -21,6 +21,9 @@ export class Announcer {
   /** Resolves to the reason why the start was not posted, if there is one. */
   #start: Promise<string | undefined> | undefined;
 
+  /** The same for each message about a step without its second person. */
+  readonly #alone: Promise<string | undefined>[] = [];
+
   constructor(chat: ChatConfig, request: LiveRequest, journal: Journal) {
     this.#chat = chat;
     this.#request = request;
@@ -37,9 +40,31 @@ export class Announcer {
     ]);
   }
 
+  /** Resolves to the reason why the chat has not got the message, if there is one. */
+  announceRequest({ id }: Step, command: string): Promise<string | undefined> {
+    return this.#post((style) => [
+      this.#describeRun('needs a second person for', style),
+      `To review and approve ${style.quote(id)}: ${style.quote(command)}`,
+    ]);
+  }
+
+  /** `reason` is masked. */
+  announceAlone({ id }: Step, reason: string): void {
+    const post = this.#post((style) => [
+      this.#describeRun('goes on without a second person in', style),
+      `The step is ${style.quote(id)}. ${style.prose(safeLine(`Reason: ${reason}`).slice(0, 500))}`,
+    ]);
+    this.#alone.push(post);
+  }
+
   /** Resolves to one sentence for each message that the chat has not got. A run without a change posts nothing. */
   async announceEnd(): Promise<readonly string[]> {
-    if (this.#start === undefined) return [];
+    const ofAlone = (await Promise.all(this.#alone)).flatMap((reason) =>
+      reason === undefined
+        ? []
+        : `The chat was not told that a second person was lacking: ${reason}`,
+    );
+    if (this.#start === undefined) return ofAlone;
     const ofStart = await this.#start;
     const changes = listChangesInEffect(this.#journal).toReversed().map(nameChange);
     const rest = changes.length > changesMax ? [`and ${changes.length - changesMax} more`] : [];
@@ -49,9 +74,10 @@ export class Announcer {
       style.prose(safeLine(`Changes in effect: ${inEffect}`)),
       style.prose(safeLine(`Outcome: ${describeOutcome(this.#journal)}`).slice(0, 500)),
     ]);
-    return Object.entries({ start: ofStart, end: ofEnd }).flatMap(([what, reason]) =>
+    const others = Object.entries({ start: ofStart, end: ofEnd }).flatMap(([what, reason]) =>
       reason === undefined ? [] : `The chat was not told of the ${what} of this run: ${reason}`,
     );
+    return [...ofAlone, ...others];
   }
 
   #describeRun(verb: string, { bold, prose, quote }: Style): string {

@@ -1,5 +1,6 @@
 // A live run, whoever gives its orders. It locks the page on the target and keeps the journal, and at its end it says
 // which changes are in effect and how to take them back.
+
 import { isHostTrouble, isUserError } from '../../errors.ts';
 import type { Masker } from '../../mask/masker.ts';
 import { maskerOf } from '../../mask/plan-masker.ts';
@@ -9,11 +10,13 @@ import type { Step } from '../../model/runbook.ts';
 import { classOf, isChange } from '../../model/step-class.ts';
 import { safeLine } from '../../results/report/safe-lines.ts';
 import { describeRefusal, findRefusedStep } from '../../run/consent.ts';
+import type { GateVisit } from '../../run/context.ts';
 import { listPageSteps } from '../../run/values/injection-guard.ts';
-import type { StepVisit } from '../../run/visit.ts';
 import type { EntryOf, Start, Witness } from '../log/entries.ts';
 import { describeAftermath } from './aftermath.ts';
 import { Announcer } from './announcer.ts';
+import { Approvals } from './approvals/approvals.ts';
+import { awaitSecondPerson } from './approvals/unattended.ts';
 import { Briefer } from './briefer.ts';
 import { HalfDoneRuns } from './half-done.ts';
 import { listChangesInEffect, nameChange } from './journal/changes.ts';
@@ -23,7 +26,8 @@ import { PrivateValues, removeExpiredValues } from './journal/private-values.ts'
 import { JournalRecorder } from './journal/recorder.ts';
 import { stepDigests } from './journal/step-digests.ts';
 import type { LiveRequest } from './live-request.ts';
-import { findLockPrefix, RunLocks } from './run-locks.ts';
+import { findLockHost } from './lock-host.ts';
+import { RunLocks } from './run-locks.ts';
 import { Variables } from './variables.ts';
 import { witnessOf } from './witness.ts';
 
@@ -34,6 +38,7 @@ export class LiveRun {
   readonly variables: Variables;
   readonly briefer: Briefer;
   readonly recorder: JournalRecorder;
+  readonly approvals: Approvals;
   /** The steps of the page itself, in run order. */
   readonly steps: readonly Step[];
   readonly #request: LiveRequest;
@@ -90,6 +95,7 @@ export class LiveRun {
       isUndoing: found?.isUndone === true || options.undo === true,
       cwd: io.cwd,
     });
+    this.approvals = new Approvals(request, { variables, journal, announcer: this.#announcer });
     this.recorder = new JournalRecorder({
       journal,
       variables,
@@ -101,12 +107,14 @@ export class LiveRun {
         await locks?.hold(phase.file);
         if (mayChange(step, plan)) this.#announcer?.announceStart(step);
       },
-      findObjection: (visit) => this.#findObjection(visit),
+      takeApproval: (visit) => this.approvals.take(visit),
+      findObjection: async (visit) =>
+        (await this.#findObjection(visit)) ?? (await awaitSecondPerson(visit, this.approvals, io)),
     });
   }
 
   /** The lock comes first, because the journal of a colleague who is still at work has no end either. */
-  async #findObjection(visit: StepVisit): Promise<string | undefined> {
+  async #findObjection(visit: GateVisit): Promise<string | undefined> {
     const { phase, step, undoes } = visit;
     if (classOf(step) === 'read-only' || step.isByHand) return undefined;
     const { masker } = this.variables;
@@ -125,7 +133,8 @@ export class LiveRun {
     const { plan, lead, options, io } = this.#request;
     const { target, runbook } = plan;
     const refused = target && !options.undo && findRefusedStep(plan);
-    const isLocalLock = this.#locks !== undefined && findLockPrefix(plan).length === 0;
+    const isLocalLock =
+      this.#locks !== undefined && findLockHost(target, {}, io.cwd).prefix.length === 0;
     const others = mayChangeAnything(plan) ? otherRunsOf(runbook.file, this.journal, io.cwd) : [];
     const killed = others.filter(
       (other) => other.entries.at(-1)?.kind !== 'close' && listChangesInEffect(other).length > 0,
@@ -151,7 +160,7 @@ export class LiveRun {
     const problems = this.#closeJournal(end);
     if (this.recorder.lacksTeardown)
       problems.push(`The journal \`${this.journal.path}\` had no room for the steps of Teardown.`);
-    await this.#locks?.release();
+    await Promise.all([this.#locks?.release(), this.approvals.withdraw()]);
     const isKept = listChangesInEffect(this.journal).some(({ change }) => change?.saved);
     if (!isKept) this.#privateValues.remove();
     const aftermath = await describeAftermath(this.#request, this.journal, {

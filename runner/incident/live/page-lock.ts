@@ -3,16 +3,13 @@
 // that was killed, or whose computer has lost its network, ends by itself.
 import type { ChildProcess } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { once } from 'node:events';
 import { HostTrouble, UserError } from '../../errors.ts';
 import { safeLine } from '../../results/report/safe-lines.ts';
-import { pollUntil } from '../../shell/poll.ts';
-import { endProcessGroup } from '../../shell/process-group.ts';
 import { quoteForBash } from '../../shell/quote.ts';
-import { startBash } from '../../shell/start-bash.ts';
 import { randomWord } from '../../system/random-word.ts';
+import { endShell, isRunning, type LockHost, startScript } from './lock-host.ts';
 
-export interface LockRequest {
+export interface LockRequest extends LockHost {
   /** The page, by a path that is the same in every checkout. */
   readonly page: string;
   /** What all clones of the project have in common, if that is known. */
@@ -20,10 +17,6 @@ export interface LockRequest {
   /** It tells projects apart if the history of one is not known. */
   readonly title: string;
   readonly target: string;
-  /** The command that enters the host with the lock. If it is empty, that is this one. */
-  readonly prefix: readonly string[];
-  readonly env: Readonly<Record<string, string>>;
-  readonly cwd: string;
   /** What a colleague is told about this run. */
   readonly holder: string;
   readonly signal: AbortSignal;
@@ -32,8 +25,6 @@ export interface LockRequest {
 const beatMs = 5000;
 /** A holder that has been silent for this long counts as dead. */
 const leaseSeconds = 30;
-const answerMs = 30_000;
-const releaseMs = 2000;
 
 export class PageLock {
   readonly #request: LockRequest;
@@ -68,25 +59,13 @@ export class PageLock {
   }
 }
 
-function isRunning({ pid, exitCode, signalCode }: ChildProcess): boolean {
-  return pid !== undefined && exitCode === null && signalCode === null;
-}
-
-async function endShell(shell: ChildProcess): Promise<void> {
-  shell.stdin?.end();
-  const hasEnded = await pollUntil(() => !isRunning(shell), releaseMs);
-  if (!hasEnded && shell.pid !== undefined) await endProcessGroup(shell.pid, releaseMs);
-}
-
 async function takeLock(request: LockRequest): Promise<ChildProcess> {
-  const { page, target, prefix, env, cwd } = request;
+  const { page, target, prefix, signal } = request;
   const mark = randomWord();
-  const { child, startFailure } = startBash({ prefix, env, cwd, stdio: ['pipe', 'pipe', 'pipe'] });
-  // The end of the connection is reported in place of an error of writing to it.
-  child.stdin?.on('error', () => undefined).write(writeScript(request, mark));
-  const answer = await Promise.race([readAnswer(child, mark, request.signal), startFailure]);
-  if (answer === 'taken') return child;
-  await endShell(child);
+  const { shell, ...started } = startScript(request, writeScript(request, mark), mark, signal);
+  const answer = await started.answer;
+  if (answer === 'taken') return shell;
+  await endShell(shell);
   const [, pid, holder] = /^held (\d+) (.*)/.exec(answer) ?? [];
   if (holder !== undefined)
     throw new UserError(
@@ -100,46 +79,18 @@ async function takeLock(request: LockRequest): Promise<ChildProcess> {
   );
 }
 
-/** Resolves to what the script has said after its mark, or else to the reason why it has said nothing. */
-function readAnswer(child: ChildProcess, mark: string, signal: AbortSignal): Promise<string> {
-  let output = '';
-  let errors = '';
-  child.stderr?.on('data', (chunk) => {
-    errors = `${errors}${chunk}`.slice(-500);
-  });
-  const answered = new Promise<string>((resolve) => {
-    child.stdout?.on('data', (chunk) => {
-      output += chunk;
-      const [, answer] = new RegExp(`${mark} (.*?)\\r?\\n`).exec(output) ?? [];
-      if (answer !== undefined) resolve(answer);
-    });
-  });
-  const ended = once(child, 'close', {
-    signal: AbortSignal.any([signal, AbortSignal.timeout(answerMs)]),
-  }).then(
-    ([code]) => errors.trim() || `exit code ${code}`,
-    () => (signal.aborted ? 'interrupted' : `no answer within ${answerMs / 1000}s`),
-  );
-  return Promise.race([answered, ended]);
-}
-
 /**
  * Each run writes a file of its own and then looks for those of others, so nobody needs the right to remove another
- * user's file. Its first line names the holder, and each further one is the time of a beat. `/dev/shm` has room even when
- * the disk is full.
+ * user's file. Its first line names the holder, and each further one is the time of a beat.
  *
  * A file is named `runbook-lock.KEY.HISTORY.TITLE.PID`. That of another project is passed over, and one that does not
  * name its project counts.
  */
-function writeScript({ page, target, env, holder, ...project }: LockRequest, mark: string): string {
+function writeScript({ page, target, holder, ...project }: LockRequest, mark: string): string[] {
   const key = digest(`${target}\0${page}`);
   const history = project.history === undefined ? 'unknown' : digest(project.history);
   const title = digest(project.title);
-  return `${[
-    '{',
-    `folder=${quoteForBash(env['RUNBOOK_LOCKS'] ?? '')}`,
-    '[[ $folder ]] || { folder=/dev/shm; [[ -d $folder ]] || folder=/tmp; }',
-    'mkdir -p -- "$folder" || exit',
+  return [
     `stem=$folder/runbook-lock.${key}; history=${history}; title=${title}`,
     'own=$stem.$history.$title.$$',
     'trap \'rm -f -- "$own"\' EXIT; trap exit HUP TERM PIPE',
@@ -168,8 +119,7 @@ function writeScript({ page, target, env, holder, ...project }: LockRequest, mar
     `[[ $rival ]] && { echo "${mark} held $rival"; exit; }`,
     `date +%s >>"$own" && echo "${mark} taken" || exit`,
     `while read -r -t ${leaseSeconds}; do date +%s >>"$own"; done`,
-    'exit; }',
-  ].join('\n')}\n`;
+  ];
 }
 
 function digest(text: string): string {

@@ -1,9 +1,10 @@
 // The locks of one live run: that of its own page, and that of each linked page in which it changes something.
+
 import { relative, resolve } from 'node:path';
 import { execa } from 'execa';
-import type { Plan } from '../../model/plan.ts';
 import type { Witness } from '../log/entries.ts';
 import type { LiveRequest } from './live-request.ts';
+import { findLockHost } from './lock-host.ts';
 import { PageLock } from './page-lock.ts';
 
 const gitLimitMs = 10_000;
@@ -43,19 +44,13 @@ export class RunLocks {
         history,
         title: plan.route?.pages[file]?.title ?? plan.runbook.title,
         target: place,
-        prefix: findLockPrefix(plan),
-        env: { ...env, ...plan.target?.env },
-        cwd: io.cwd,
+        ...findLockHost(plan.target, env, io.cwd),
         holder: this.#holder,
         signal: io.signal,
       });
     this.#locks.set(page, lock);
     return lock;
   }
-}
-
-export function findLockPrefix({ target }: Plan): readonly string[] {
-  return target?.lockPrefix ?? target?.prefix ?? [];
 }
 
 /**

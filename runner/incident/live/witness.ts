@@ -15,7 +15,7 @@ const personVariables = [
   'LOGNAME',
 ];
 
-function findPerson({ env }: Io): string {
+export function findPerson({ env }: Io): string {
   const named = personVariables.map((name) => env[name]).find(Boolean);
   if (named !== undefined) return named;
   try {

@@ -61,6 +61,13 @@ const ofRunner = {
   undoes: z.optional(z.int()),
 };
 
+const approvalSchema = z.object({
+  /** The people who have approved the step, besides its operator. */
+  by: z.array(line),
+  /** Why the operator has gone on without the second person that the step needs. */
+  alone: z.optional(line),
+});
+
 /** A doubt is the reason why the reader was asked about a paste. */
 const doubtSchema = z.discriminatedUnion('kind', [
   /** Any text would have given this result, so it may not be the output of this command at all. */
@@ -95,6 +102,7 @@ export const entrySchema = z.discriminatedUnion('kind', [
     ...ofRunner,
     kind: z.literal('copy'),
     source: z.optional(z.literal('runner')),
+    approval: z.optional(approvalSchema),
     command: z.optional(z.string()),
   }),
   z.object({ ...placed, kind: z.literal('jump') }),
@@ -209,6 +217,7 @@ export type SharedIncident = z.infer<typeof incidentSchema>;
 export type Incident = SharedIncident & { readonly file: string };
 export type Start = z.infer<typeof startSchema>;
 export type Witness = z.infer<typeof witnessSchema>;
+export type Approval = z.infer<typeof approvalSchema>;
 export type Doubt = z.infer<typeof doubtSchema>;
 export type Entry = z.infer<typeof entrySchema>;
 export type EntryOf<Kind> = Extract<Entry, { kind: Kind }>;

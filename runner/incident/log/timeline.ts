@@ -2,7 +2,7 @@
 // a link or a paste has brought stands in code.
 import { maskForms } from '../../mask/secrets.ts';
 import { escapeControls } from '../../model/escape-controls.ts';
-import type { Entry, EntryOf, Witness } from './entries.ts';
+import type { Approval, Entry, EntryOf, Witness } from './entries.ts';
 
 export type StepEntry = EntryOf<'copy' | 'jump' | 'result'>;
 
@@ -73,7 +73,8 @@ function describeStep(entry: StepEntry, facts: StepFacts, previous: Entry | unde
   const { name, override = '' } = facts;
   if (entry.kind === 'jump') return `Went to ${name}${override}`;
   const command = quoteBlock(findLanguage(entry), entry.command ?? facts.command);
-  if (entry.kind === 'copy') return `${entry.source ? 'Started' : 'Copied'} ${name}${command}`;
+  if (entry.kind === 'copy')
+    return `${entry.source ? 'Started' : 'Copied'} ${name}${describeApproval(entry.approval)}${command}`;
 
   const sentences = [
     describeResult(entry, previous) + (facts.isOutOfOrder ? ', not the next step' : ''),
@@ -89,6 +90,13 @@ function describeStep(entry: StepEntry, facts: StepFacts, previous: Entry | unde
     quoteBlock('text', entry.output),
     errors && `\n  Standard error:${errors}`,
   ].join('');
+}
+
+function describeApproval({ by, alone }: Approval = { by: [] }): string {
+  const approved = by.length > 0 ? `. Approved by ${by.map(quoteCode).join(' and ')}` : '';
+  return alone === undefined
+    ? approved
+    : `${approved}. Without a second person: ${quoteCode(alone)}`;
 }
 
 function findLanguage(entry: EntryOf<'copy' | 'result'>): string {

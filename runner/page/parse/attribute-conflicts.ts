@@ -39,6 +39,13 @@ export function reportConflicts(step: Words, report: Report): void {
       'Unexpected `client` on a step for the shell, expected it on one such as `sql`',
     );
   reportTransaction(step, report);
+  const second = step.words.get('second-person');
+  if (second !== undefined && (step.words.has('by') || step.risk === 'read-only'))
+    report(
+      'parse/attribute-conflict',
+      second.nameSpan,
+      'Unexpected `second-person`, expected it on a command that may change something',
+    );
   const later = step.words.get('later');
   if (later !== undefined && !step.given.has('by'))
     report('parse/attribute-conflict', later.nameSpan, 'Unexpected `later` without `by=hand`');

@@ -82,7 +82,7 @@ export type AttributeName = keyof typeof attributes;
 export const attributeNames = Object.keys(attributes) as readonly AttributeName[];
 
 /** Attributes without a value. */
-export type FlagName = 'background' | 'later' | 'run';
+export type FlagName = 'background' | 'later' | 'run' | 'second-person';
 
 export type AttributeWords = ReadonlyMap<AttributeName | FlagName, InfoWord>;
 

@@ -47,6 +47,7 @@ export interface StepAttributes {
   readonly loop?: Omit<Loop, 'scope'>;
   readonly isByHand: boolean;
   readonly isForLater: boolean;
+  readonly needsSecondPerson: boolean;
   readonly changes: Step['changes'];
   readonly reuse: Step['reuse'];
   readonly noUndo: Step['noUndo'];
@@ -87,6 +88,7 @@ export function readAttributes(fence: Fence, kind: BlockKind, report: Report): S
     noUndo: readNoUndo(text('undo') ?? ''),
     isByHand: words.has('by'),
     isForLater: words.has('by') && words.has('later'),
+    needsSecondPerson: words.has('second-person'),
     spans: new Map(
       [...words].map(([known, word]) => [
         known,
@@ -131,7 +133,9 @@ function readWords(
 }
 
 function flags(kind: BlockKind): readonly FlagName[] {
-  return kind === 'code' ? ['run', 'background'] : ['background', 'later'];
+  return kind === 'code'
+    ? ['run', 'background', 'second-person']
+    : ['background', 'later', 'second-person'];
 }
 
 function reportFlagValue(word: InfoWord, report: Report): void {

@@ -58,9 +58,20 @@ export function reportPlaces(
     const byHand = by && wrongPlaceOfHand(placed, isRunbook);
     if (by !== undefined && byHand !== undefined)
       report('parse/attribute-conflict', by, `Unexpected step by hand ${byHand}`);
+    reportSecondPerson(placed, isRunbook, report);
     if (each !== undefined && placed.role === 'teardown')
       report('parse/loop', each, 'Unexpected `each` in Teardown, expected a loop of the shell');
   }
+}
+
+function reportSecondPerson({ spans, role }: PlacedStep, isRunbook: boolean, report: Report): void {
+  const span = spans.get('second-person');
+  if (span === undefined || (isRunbook && role !== 'teardown')) return;
+  report(
+    'parse/attribute-conflict',
+    span,
+    'Unexpected `second-person` where nobody is asked, expected it among the steps of a runbook',
+  );
 }
 
 function wrongPlaceOfDecision({ step, role }: PlacedStep, isRunbook: boolean): string | undefined {

@@ -216,6 +216,7 @@ export class StepReader {
       ...(skipReason !== undefined && { skipReason }),
       ...(attributes.isByHand && { isByHand: true }),
       ...(attributes.isForLater && { isForLater: true }),
+      ...(attributes.needsSecondPerson && { needsSecondPerson: true }),
       ...(attributes.loop && { each: [{ ...attributes.loop, scope: id }] }),
       ...readNotes(attributes),
       captures: [],

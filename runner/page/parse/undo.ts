@@ -2,14 +2,24 @@
 
 import type { Step } from '../../model/runbook.ts';
 import { statesChange } from '../../model/step-class.ts';
-import { readAttributes } from './attributes.ts';
+import { readAttributes, type StepAttributes } from './attributes.ts';
 import type { Report } from './diagnostics.ts';
 import { type Fence, fenceLine } from './fence.ts';
 import type { PlacedStep } from './placed-step.ts';
 import { type Block, findUndoWord } from './step-block.ts';
 import { ownExpectations } from './step-expectations.ts';
 
-const allowed = new Set(['name', 'risk', 'timeout', 'exit', 'by', 'run', 'client', 'transaction']);
+const allowed = new Set([
+  'name',
+  'risk',
+  'timeout',
+  'exit',
+  'by',
+  'run',
+  'client',
+  'transaction',
+  'second-person',
+]);
 
 /** Gives the change its undo, and returns that. */
 export function attachUndo(
@@ -44,12 +54,16 @@ export function attachUndo(
     span: fence.span,
     risk: spans.has('risk') ? attributes.risk : change.risk,
     timeoutMs: spans.has('timeout') ? attributes.timeoutMs : change.timeoutMs,
-    ...(attributes.isByHand && { isByHand: true }),
+    ...readPeople(attributes),
     expectations: ownExpectations(attributes, fenceLine(fence)),
     captures: [],
   };
   Object.assign(change, { undo });
   return { ...above, step: undo, spans };
+}
+
+function readPeople({ isByHand, needsSecondPerson }: StepAttributes): Partial<Step> {
+  return { ...(isByHand && { isByHand }), ...(needsSecondPerson && { needsSecondPerson }) };
 }
 
 /** An undo in the language of its change goes to the same server, unless it names another. */

@@ -40,6 +40,8 @@ const policy = z.union(
       unclassed: decision.exactOptional(),
       mutating: decision.exactOptional(),
       destructive: decision.exactOptional(),
+      secondPerson: z.enum(['mutating', 'destructive']).exactOptional(),
+      breakGlass: z.boolean().exactOptional(),
     }),
   ],
   'expected `open`, `production`, or an object with `unclassed`, `mutating` and `destructive`',

@@ -2,7 +2,12 @@
 import { UserError } from '../../errors.ts';
 import { closestWord } from '../../model/closest-word.ts';
 import type { PlannedTarget } from '../../model/plan.ts';
-import { type AllowedClass, allowClasses, policyOf } from '../../model/policy.ts';
+import {
+  type AllowedClass,
+  allowClasses,
+  policyOf,
+  readApprovalRules,
+} from '../../model/policy.ts';
 import { splitShellWords } from '../../shell/shell-words.ts';
 import type { RunbookConfig } from './runbook-config.ts';
 
@@ -32,7 +37,7 @@ export function resolveTarget(
     env,
     ...(clients && { clients }),
     secrets,
-    policy: allowClasses(policyOf(policy), allowed),
+    policy: { ...allowClasses(policyOf(policy), allowed), ...readApprovalRules(policy) },
   };
 }
 

@@ -77,7 +77,10 @@ export function consentOf({ allow = [], confirm }: ConsentOptions): Consent {
   return { allow, ...(confirm !== undefined && { confirm }) };
 }
 
-export function environmentOf({ settings: { config, folder } }: OpenedPages, io: Io) {
+export function environmentOf(
+  { settings: { config, folder } }: Pick<OpenedPages, 'settings'>,
+  io: Io,
+) {
   return shellEnvironment(io.env, {
     path: (config.path ?? []).map((path) => resolve(folder, path)),
     env: config.env ?? {},

@@ -104,7 +104,7 @@ async function assist({ folder, env, note }: Project): Promise<void> {
   const { run } = (await use('start_runbook', { page: plain, parameters })).data;
   for (const step of ['open', 'load', 'compute', 'look']) await use('run_step', { run, step });
   const asked = await use('run_step', { run, step: 'change' });
-  note('request for approval', JSON.stringify(readWritten(join(folder, '.runbook/approvals'))));
+  note('request for approval', JSON.stringify(readWritten(join(folder, '.runbook/locks'))));
   note('screen of approve', await approve(folder, asked, 'here'));
   await use('run_step', { run, step: 'change' });
   await use('end_run', { run });

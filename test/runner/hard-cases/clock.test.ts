@@ -13,7 +13,7 @@ test('no duration is measured by the clock on the wall', () => {
     'cli/commands/drill/run-drill.ts',
     'incident/live/journal/file.ts',
     'incident/live/journal/private-values.ts',
-    'incident/live/approvals.ts',
+    'cli/commands/mcp/step-gate.ts',
     'cli/commands/receive/drill.ts',
     // A message outlasts the process, and `Retry-After` may be a date.
     'cli/commands/receive/outbox.ts',

@@ -1,28 +1,50 @@
 // `runbook approve`: a person decides about a step that changes something.
 
 import { UserError } from '../../../errors.ts';
-import { approve, readRequest } from '../../../incident/live/approvals.ts';
+import { answerRequest, readRequest } from '../../../incident/live/approvals/exchange.ts';
+import { parseRequestId } from '../../../incident/live/approvals/request.ts';
+import { findLockHost } from '../../../incident/live/lock-host.ts';
+import { findPerson } from '../../../incident/live/witness.ts';
 import { briefingLines } from '../../../incident/screens/briefing.ts';
+import { loadConfig } from '../../../project/config/config.ts';
+import { resolveTarget } from '../../../project/config/targets.ts';
+import { environmentOf } from '../../../project/runs/prepare-runs.ts';
 import { safeLine, safeLines } from '../../../results/report/safe-lines.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import type { Io } from '../../../system/io.ts';
 
-export async function approveCommand(id: string, io: Io): Promise<number> {
+export async function approveCommand(
+  given: string,
+  options: { readonly config?: string },
+  io: Io,
+): Promise<number> {
   if (!io.stdin.isTerminal || !io.stderr.isTerminal)
     throw new UserError(
       '`approve` needs a terminal: a person must review the step',
       'no option can answer the prompt',
     );
-  const { request, text } = readRequest(id, io.cwd);
+  const id = parseRequestId(given);
+  const settings = await loadConfig(options.config, io.cwd);
+  const env = environmentOf({ settings }, io);
+  const host = findLockHost(resolveTarget(id.target, settings.config), env, io.cwd);
+  const place = { id, host, signal: io.signal };
+  const request = await readRequest(place);
+  const who = findPerson(io);
+  if (who === request.first)
+    throw new UserError(
+      `\`${who}\` has agreed to this step already, and cannot be its second person too`,
+      'a colleague runs this command from their own account',
+    );
+  const waiting = safeLine(request.who.replace(/^assistant of /, 'The assistant of '));
   const { page, title, step, target, code } = request;
-  const kind = safeLine(request.class ?? request.risk);
+  const kind = safeLine(request.class);
   // Next to the question, where a long step cannot push them off the screen.
   const notes = briefingLines({ values: {}, above: request.above, warnings: request.warnings });
   await io.stderr.write(
     [
       request.byHand
-        ? `An assistant waits for you to do a step by hand on \`${safeLine(target)}\`:`
-        : `An assistant wants to run ${kind.startsWith('un') ? 'an' : 'a'} ${kind} step on \`${safeLine(target)}\`:`,
+        ? `${waiting} waits for you to do a step by hand on \`${safeLine(target)}\`:`
+        : `${waiting} wants to run ${kind.startsWith('un') ? 'an' : 'a'} ${kind} step on \`${safeLine(target)}\`:`,
       '',
       `  ${safeLine(title)}  ${safeLine(page)}  step ${safeLine(step)}`,
       ...briefingLines({ ...request, above: [], warnings: [] }),
@@ -39,7 +61,9 @@ export async function approveCommand(id: string, io: Io): Promise<number> {
     await io.stderr.write('Not approved.\n');
     return exitCodes.interrupted;
   }
-  approve(id, text, io.cwd);
-  await io.stderr.write('Approved. Tell the assistant to continue.\n');
+  await answerRequest(place, who);
+  await io.stderr.write(
+    `Approved. ${request.who.startsWith('assistant of ') ? 'Tell the assistant to continue' : 'The run goes on'}.\n`,
+  );
   return exitCodes.pass;
 }

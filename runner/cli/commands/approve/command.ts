@@ -1,16 +1,19 @@
 // `runbook approve …`: arguments and help.
 import type { Command } from 'commander';
 import type { Io } from '../../../system/io.ts';
-import { examples, type OnExit } from '../options/shared.ts';
+import { configOption, examples, type OnExit } from '../options/shared.ts';
 
 export function addApprove(program: Command, io: Io, onExit: OnExit): void {
   program
     .command('approve')
-    .description('review a step that an assistant wants to run, and allow it to run once')
-    .argument('<request>', 'ID of the request, as the assistant shows it; see `runbook mcp`')
-    .addHelpText('after', examples([['runbook approve k3v9x2ab', '']]))
-    .action(async (request: string) => {
+    .description(
+      'review a step that a colleague or an assistant wants to run, and allow it to run once',
+    )
+    .argument('<request>', 'ID of the request, as the waiting run shows it')
+    .option(...configOption)
+    .addHelpText('after', examples([['runbook approve production.3f9c0a71d2b84e56', '']]))
+    .action(async (request: string, options: { readonly config?: string }) => {
       const { approveCommand } = await import('./action.ts');
-      onExit(await approveCommand(request, io));
+      onExit(await approveCommand(request, options, io));
     });
 }

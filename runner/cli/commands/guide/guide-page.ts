@@ -137,13 +137,14 @@ function openSession(
   }: { readonly look: () => ScreenStyle; readonly prose: Prose; readonly isConfirmed: boolean },
 ): GuideSession {
   const { runbook, options, terminal, io } = request;
-  const { steps, recorder, briefer, variables } = live;
+  const { steps, recorder, briefer, approvals, variables } = live;
   return new GuideSession({
     runbook,
     steps,
     terminal,
     recorder,
     briefer,
+    approvals,
     variables,
     look,
     prose,

@@ -1,5 +1,6 @@
 // Options and dependencies of a guided run.
 
+import type { Approvals } from '../../../incident/live/approvals/approvals.ts';
 import type { Briefer } from '../../../incident/live/briefer.ts';
 import type { JournalRecorder } from '../../../incident/live/journal/recorder.ts';
 import type { RestoredWalk } from '../../../incident/live/journal/replay.ts';
@@ -17,6 +18,7 @@ export interface SessionOptions {
   readonly terminal: Terminal;
   readonly recorder: JournalRecorder;
   readonly briefer: Briefer;
+  readonly approvals: Approvals;
   readonly variables: Variables;
   /** Style for the current width of the terminal. */
   readonly look: () => ScreenStyle;

@@ -14,6 +14,7 @@ import type { Passing, RanStep, StepDecision, StepTurn } from '../../../run/step
 import { type AfterFailure, Dialogue, type Gate } from './dialogue.ts';
 import { LiveLine } from './live-line.ts';
 import { mark, Presenter } from './presenter.ts';
+import { awaitSecondPerson } from './second-person.ts';
 import type { SessionOptions } from './session-options.ts';
 
 export class GuideSession {
@@ -169,10 +170,12 @@ export class GuideSession {
       mustAsk ||= brief.isSurprising;
       const gate = await this.#dialogue.mayRun(turn, brief, { isAgain, mustAsk });
       if (gate.kind === 'quit' || gate.kind === 'skip') return gate;
+      const isAgreed = gate.kind === 'run' && (await awaitSecondPerson(turn, brief, this.#options));
       const stop = new AbortController();
       const now = await this.#brief(turn, true, stop);
-      const isWanted = gate.kind === 'run' && !stop.signal.aborted;
-      if (isWanted && now.state === brief.state) return gate;
+      const isWanted = isAgreed && !stop.signal.aborted;
+      if (isWanted && now.state === brief.state) return { kind: 'run' };
+      await this.#options.approvals.withdraw();
       if (isWanted) await this.#say(...this.#dialogue.wrapped(askedAgain));
       mustAsk = true;
       brief = now;

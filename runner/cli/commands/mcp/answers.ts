@@ -31,15 +31,15 @@ export function describeAnswer(given: StepAnswer, { gate: { target } }: PageSess
         { state: 'new-shell', reason: given.news },
       ];
     case 'needs-approval': {
-      const { id, warnings, task } = given;
-      const command = `runbook approve ${id}`;
+      const { command, warnings, task, first } = given;
+      const person = first === undefined ? 'A person' : `${first} has approved it. A second person`;
       const why =
         task === undefined
           ? `This step may change \`${target}\`.`
           : `Only a person can do this step:\n${task}\nWhen it is done, they must say so.`;
       return [
         [
-          `${why} A person has to run \`${command}\` at a terminal; then call \`run_step\` again. This call has run nothing.`,
+          `${why} ${person} has to run \`${command}\` at a terminal; then call \`run_step\` again. This call has run nothing.`,
           ...warnings,
         ].join('\n'),
         {

@@ -57,7 +57,6 @@ interface SessionOf {
   readonly ended: AbortController;
   /** Settles when the run has given up its lock. */
   readonly aftermath: Promise<readonly string[]>;
-  readonly io: Io;
 }
 
 export interface StepCall {
@@ -99,7 +98,7 @@ export class PageSession {
       kind: 'assistant',
       place: plan.target?.name ?? localTarget,
       async begin(live) {
-        const session = new PageSession({ plan, live, ended, aftermath, io });
+        const session = new PageSession({ plan, live, ended, aftermath });
         begun.resolve(session);
         return session.#giveOrders();
       },
@@ -125,13 +124,13 @@ export class PageSession {
     return begun.promise;
   }
 
-  private constructor({ plan, live, ended, aftermath, io }: SessionOf) {
+  private constructor({ plan, live, ended, aftermath }: SessionOf) {
     const { steps, variables } = live;
     this.#isStraight = !steps.some(({ decision, each, undo }) => decision ?? each ?? undo);
     this.steps = steps;
     this.journal = live.journal.path;
     this.warnings = live.listWarnings();
-    this.gate = new StepGate({ plan, variables, cwd: io.cwd });
+    this.gate = new StepGate({ plan, variables, approvals: live.approvals });
     this.#briefer = live.briefer;
     this.#record = live.recorder;
     this.#turn = this.#awaitTurn();
@@ -183,7 +182,7 @@ export class PageSession {
       if (signal.aborted || this.#ended.signal.aborted)
         throw new UserError('The call was canceled; nothing has run');
       if (brief.news !== undefined && brief.isSurprising) {
-        this.gate.withdraw();
+        await this.gate.withdraw();
         return { kind: 'new-shell', news: brief.news };
       }
       const held = await this.gate.hold(turn, brief);
@@ -210,7 +209,7 @@ export class PageSession {
           'No change can be undone at this step',
           `after \`end_run\`, a person can undo the whole run with \`runbook guide PAGE --undo --journal ${this.journal}\``,
         );
-      this.gate.withdraw();
+      await this.gate.withdraw();
       this.#record.pass(turn, { reason, request: 'undo' });
       await this.#goOn(turn, { kind: 'go-on', request: 'undo' });
       return await this.ahead();
@@ -235,7 +234,7 @@ export class PageSession {
     this.#wasInStep = this.#work !== undefined;
     this.#ended.abort();
     await Promise.allSettled([this.#work]);
-    this.gate.withdraw();
+    await this.gate.withdraw();
     const turn = await this.#turn;
     if (turn !== undefined) this.#stop(turn);
     return await this.#aftermath;
@@ -278,7 +277,7 @@ export class PageSession {
   }
 
   async #skip(turn: Turn, reason: string): Promise<Ahead> {
-    this.gate.withdraw();
+    await this.gate.withdraw();
     this.#record.pass(turn, { reason });
     await this.#goOn(turn, { kind: 'skip', reason });
     return await this.ahead();

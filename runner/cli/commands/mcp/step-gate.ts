@@ -1,26 +1,24 @@
 // Decides whether a step that an assistant names may run now: by its class, the policy, and a person's approval.
 
-import {
-  type Asked,
-  answerTo,
-  askApproval,
-  dropRequest,
-} from '../../../incident/live/approvals.ts';
+import type { Approvals } from '../../../incident/live/approvals/approvals.ts';
+import { validMinutes } from '../../../incident/live/approvals/exchange.ts';
 import type { Brief } from '../../../incident/live/briefer.ts';
 import type { Variables } from '../../../incident/live/variables.ts';
 import { fillIn } from '../../../incident/screens/briefing.ts';
 import type { Plan } from '../../../model/plan.ts';
 import type { Step } from '../../../model/runbook.ts';
-import { classOf, describeClass, isChange } from '../../../model/step-class.ts';
+import { classOf, isChange } from '../../../model/step-class.ts';
 import { localTarget } from '../../../project/config/targets.ts';
-import { decide, describeRefusal, findStepAhead } from '../../../run/consent.ts';
+import { decide, describeRefusal, findStepAhead, needsSecondPerson } from '../../../run/consent.ts';
 import type { StepTurn } from '../../../run/step-controller.ts';
 
 export type Held =
-  /** A person has to run `runbook approve ID` first. */
+  /** A person has to run the command first. */
   | {
       readonly kind: 'needs-approval';
-      readonly id: string;
+      readonly command: string;
+      /** The person who has approved already, if the step needs a second one. */
+      readonly first?: string;
       readonly warnings: readonly string[];
       /** What the person has to do before, for a step by hand. */
       readonly task?: string;
@@ -30,15 +28,24 @@ export type Held =
 export interface GateOf {
   readonly plan: Plan;
   readonly variables: Variables;
-  readonly cwd: string;
+  readonly approvals: Approvals;
+}
+
+interface Asked {
+  readonly command: string;
+  /** The state that the request describes. */
+  readonly state: string;
+  readonly endsAt: number;
+  readonly first: string | undefined;
+  /** Absent: the request is still open. */
+  answer?: { readonly approver: string | undefined };
 }
 
 export class StepGate {
   /** Whether the assistant has named a step that may not run here. */
   hasRefused = false;
   readonly #of: GateOf;
-  /** The open request, and the state that it describes. */
-  #open: (Asked & { readonly state: string }) | undefined;
+  #asked: Asked | undefined;
 
   constructor(of: GateOf) {
     this.#of = of;
@@ -54,7 +61,9 @@ export class StepGate {
     if (step.isByHand) return 'needs approval';
     const decision = decide(step, this.#of.plan);
     if (decision === 'refuse') return 'refused';
-    return decision === 'confirm' || isChange(step) ? 'needs approval' : 'runs';
+    const isAsked =
+      decision === 'confirm' || isChange(step) || needsSecondPerson(step, this.#of.plan);
+    return isAsked ? 'needs approval' : 'runs';
   }
 
   /** Undefined if the step may run now; an approval is used up then. */
@@ -73,49 +82,49 @@ export class StepGate {
       return { kind: 'refused', reason };
     }
     if (decision === 'runs') return undefined;
-    const open = this.#open?.state === brief.state ? this.#open : undefined;
-    const answer = open === undefined ? 'void' : answerTo(open, this.#of.cwd);
-    const task = step.isByHand && { task: this.#textOf(step, brief) };
-    const told = { warnings: brief.warnings, ...task };
-    if (open !== undefined && answer === 'none')
-      return { kind: 'needs-approval', id: open.id, ...told };
-    this.withdraw();
-    if (answer === 'approved') return undefined;
-    return { kind: 'needs-approval', id: this.#ask(turn, brief), ...told };
+    return await this.#holdForApproval(turn, brief);
   }
 
-  withdraw(): void {
-    if (this.#open !== undefined) dropRequest(this.#open.id, this.#of.cwd);
-    this.#open = undefined;
+  async withdraw(): Promise<void> {
+    this.#asked = undefined;
+    await this.#of.approvals.withdraw();
   }
 
-  #textOf({ code, isByHand }: Step, { values }: Brief): string {
-    return this.#of.variables.masker.maskKnown(isByHand ? fillIn(code, values) : code);
-  }
-
-  #ask({ step, phase: { file }, elements }: StepTurn, brief: Brief): string {
-    const { values, directory, above, warnings, state } = brief;
-    const { plan, variables, cwd } = this.#of;
-    const each = Object.entries(elements).map(([name, one]) => [name, variables.shown(name, one)]);
-    const request = {
-      page: file,
-      title: plan.route?.pages[file]?.title ?? plan.runbook.title,
-      step: step.id,
-      risk: step.risk,
-      class: describeClass(step),
-      target: this.target,
-      code: this.#textOf(step, brief),
-      ...(step.isByHand && { byHand: true }),
-      values: {
-        ...variables.shownOf(Object.keys(plan.parameters)),
-        ...Object.fromEntries(each),
-        ...values,
-      },
-      directory,
-      above: [...above],
-      warnings: [...warnings],
+  async #holdForApproval(turn: StepTurn, brief: Brief): Promise<Held | undefined> {
+    const { approvals, variables } = this.#of;
+    const isValid = this.#asked?.state === brief.state && Date.now() < this.#asked.endsAt;
+    let asked = isValid ? this.#asked : undefined;
+    const approver = asked?.answer?.approver;
+    if (
+      approver !== undefined &&
+      (asked?.first !== undefined || !approvals.needSecondPerson(turn))
+    ) {
+      approvals.grant(turn, asked?.first === undefined ? [approver] : [asked.first, approver]);
+      this.#asked = undefined;
+      return undefined;
+    }
+    if (asked === undefined || asked.answer !== undefined)
+      asked = await this.#ask(turn, brief, approver);
+    const { step } = turn;
+    const { command, first } = asked;
+    const task = step.isByHand && variables.masker.maskKnown(fillIn(step.code, brief.values));
+    return {
+      kind: 'needs-approval',
+      command,
+      warnings: brief.warnings,
+      ...(first !== undefined && { first }),
+      ...(task && { task }),
     };
-    this.#open = { ...askApproval(request, cwd), state };
-    return this.#open.id;
+  }
+
+  async #ask(turn: StepTurn, brief: Brief, first: string | undefined): Promise<Asked> {
+    const { command, approver } = await this.#of.approvals.ask(turn, brief, first);
+    const endsAt = Date.now() + validMinutes * 60_000;
+    const asked: Asked = { command, state: brief.state, endsAt, first };
+    void approver.then((who) => {
+      asked.answer = { approver: who };
+    });
+    this.#asked = asked;
+    return asked;
   }
 }

@@ -10,9 +10,10 @@ import { mayAssign } from '../../../model/step-variables.ts';
 import type { Halt } from '../../../plan/walk/draft.ts';
 import { mapBindings } from '../../../plan/walk/map-values.ts';
 import type { Values } from '../../../plan/walk/state.ts';
+import type { GateVisit } from '../../../run/context.ts';
 import type { Passing, RanStep, RecordedTurn, Recorder } from '../../../run/step-controller.ts';
 import type { StepVisit } from '../../../run/visit.ts';
-import type { EntryOf } from '../../log/entries.ts';
+import type { Approval, EntryOf } from '../../log/entries.ts';
 import { shortenOutput } from '../../screens/shorten.ts';
 import type { Briefer } from '../briefer.ts';
 import type { JournalWriter } from './file.ts';
@@ -28,6 +29,8 @@ export interface RecorderParts extends UndoValuePlaces {
   readonly isLed: boolean;
   /** Is awaited before each step that may change something, and throws if it must not begin. */
   readonly beforeChange: (visit: StepVisit) => Promise<void>;
+  /** Uses up the approvals of a step that is about to run, and throws if it lacks one. */
+  readonly takeApproval: (visit: StepVisit) => Approval | undefined;
   readonly findObjection: Recorder['findObjection'];
 }
 
@@ -44,18 +47,19 @@ export class JournalRecorder implements Recorder {
     this.#parts = parts;
   }
 
-  findObjection(visit: StepVisit): Promise<string | undefined> {
+  findObjection(visit: GateVisit): Promise<string | undefined> {
     return this.#parts.findObjection(visit);
   }
 
   /** The journal says that the step has begun before it does. */
   async run<Ran extends RanStep>(turn: RecordedTurn, execute: () => Promise<Ran>): Promise<Ran> {
-    const { variables, briefer, beforeChange } = this.#parts;
+    const { variables, briefer, beforeChange, takeApproval } = this.#parts;
     const { step } = turn;
+    const approval = takeApproval(turn);
     if (classOf(step) !== 'read-only') await beforeChange(turn);
     const environment = briefer.environmentOf(step);
     const before = await this.#describeChange(turn, 'before');
-    this.#write(turn, { kind: 'copy', ...this.#place(turn), ...before });
+    this.#write(turn, { kind: 'copy', ...this.#place(turn), ...before, approval });
     this.#ran.set(stepKey(turn.phase.file, step), turn);
     const ran = await execute();
     variables.restore(ran.captured);

@@ -1,7 +1,7 @@
 // What an assistant may run, and what the person who approves a step gets to see.
-import { readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { patience } from '../../../../support/chat.ts';
+import { processesWith } from '../../../../support/find-processes.ts';
 import { scratchFolder } from '../../../../support/scratch.ts';
 import {
   change,
@@ -104,14 +104,20 @@ test('an approval holds once, and the next approver learns that the step has run
   expect(effectsIn(folder)).toBe('ran\n');
 });
 
-test('a request that is too old is replaced by a new one', async () => {
-  const { folder, page } = await begin([change('ran')]);
+test('a request that has ended is replaced by a new one', async () => {
+  const folder = await scratchFolder(
+    livePage([step('look risk=read-only', 'true'), change('ran')]),
+  );
+  const page = await (await connect(folder, [], { env: { MARK: folder } })).start('page');
+  await page.run('look');
+  const before = await processesWith('MARK', folder);
   const first = requestOf(await page.run('change'));
-  const file = join(folder, `.runbook/approvals/${first}.json`);
-  const request = JSON.parse(await readFile(file, 'utf8'));
-  await writeFile(file, JSON.stringify({ ...request, askedAt: '2026-01-05T03:12:05.000Z' }));
+  // The shell that holds a request ends after ten minutes, or with its connection.
+  const holders = (await processesWith('MARK', folder)).filter((pid) => !before.includes(pid));
+  expect(holders).toHaveLength(1);
+  for (const pid of holders) process.kill(pid);
+  await expect.poll(async () => requestOf(await page.run('change')), patience).not.toBe(first);
   const second = await page.run('change');
-  expect(requestOf(second)).not.toBe(first);
   await approve(folder, second);
   expect((await page.run('change')).data).toMatchObject({ outcome: 'pass' });
 });

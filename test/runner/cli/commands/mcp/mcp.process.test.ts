@@ -113,7 +113,7 @@ describe('an assistant', () => {
     expect(refused.text).toContain(
       'The policy of target `live` refuses the mutating step `restart`',
     );
-    expect(readIfThere(join(folder, '.runbook/approvals'))).toBeUndefined();
+    expect(refused.data).not.toHaveProperty('command');
   });
 });
 

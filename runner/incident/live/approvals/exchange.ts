@@ -1,0 +1,120 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are bash, where ${…} is an expansion
+// Exchanges a request and its answer through files beside the locks. Each side writes and removes only its own file, so
+// nobody needs a right to another account's. A request lasts as long as the shell that has written it.
+import { createInterface } from 'node:readline';
+import { HostTrouble, UserError } from '../../../errors.ts';
+import { safeLine } from '../../../results/report/safe-lines.ts';
+import { randomWord } from '../../../system/random-word.ts';
+import { endShell, type LockHost, startScript } from '../lock-host.ts';
+import {
+  type ApprovalRequest,
+  answerSchema,
+  formatRequestId,
+  nameFile,
+  type RequestId,
+  requestSchema,
+  seal,
+  unseal,
+} from './request.ts';
+
+/** Later, the situation may be another one. */
+export const validMinutes = 10;
+
+export interface PostedRequest {
+  /** Resolves to the person who has approved, or to undefined if the request has ended without one. */
+  readonly approver: Promise<string | undefined>;
+  readonly withdraw: () => Promise<void>;
+}
+
+interface Place {
+  readonly id: RequestId;
+  readonly host: LockHost;
+  readonly signal: AbortSignal;
+}
+
+/** Throws a `HostTrouble` if the host cannot be reached. */
+export async function postRequest(place: Place, request: ApprovalRequest): Promise<PostedRequest> {
+  const { id } = place;
+  const { shell, mark, answer } = start(place, [
+    'trap \'rm -f -- "$request"\' EXIT; trap exit HUP TERM PIPE',
+    `printf '%s\\n' ${seal(id, request)} >"$request" && echo "$mark posted" || exit`,
+    // A line of input says that an answer counts. The end of the input withdraws the request.
+    'until read -r -t 0.3; do',
+    `  (( $? > 128 && SECONDS < ${60 * validMinutes} )) || exit`,
+    '  for file in "$request".*; do',
+    '    [[ -f $file ]] && read -r line <"$file" && echo "$mark answer $line"',
+    '  done',
+    'done',
+    'echo taken >>"$request"',
+    'for try in {1..50}; do compgen -G "$request.*" >/dev/null || break; sleep 0.1; done',
+  ]);
+  const { promise: approver, resolve } = Promise.withResolvers<string | undefined>();
+  let isTaken = false;
+  if (shell.stdout)
+    createInterface({ input: shell.stdout }).on('line', (line) => {
+      const [, sealed = ''] = line.split(`${mark} answer `);
+      const { who } = answerSchema.safeParse(unseal(id, sealed)).data ?? {};
+      if (who === undefined || who === request.first || isTaken) return;
+      isTaken = true;
+      shell.stdin?.end('\n');
+      resolve(who);
+    });
+  shell.once('close', () => resolve(undefined));
+  const said = await answer;
+  if (said === 'posted') return { approver, withdraw: () => endShell(shell) };
+  await endShell(shell);
+  throw describeTrouble('Cannot leave the request for approval', place, said);
+}
+
+export async function readRequest(place: Place): Promise<ApprovalRequest> {
+  const said = await ask(place, [
+    '[[ -f $request && $(tail -n 1 "$request") != taken ]] || { echo "$mark gone"; exit; }',
+    'read -r line <"$request" && echo "$mark request $line"',
+  ]);
+  if (said === 'gone') throw describeGone(place.id);
+  const request = requestSchema.safeParse(unseal(place.id, said.replace(/^request /, '')));
+  if (request.success) return request.data;
+  throw describeTrouble('Cannot read the request', place, said);
+}
+
+/** Resolves when the run has taken the approval, and throws if it does not. */
+export async function answerRequest(place: Place, who: string): Promise<void> {
+  const said = await ask(place, [
+    'own=$request.$$',
+    'trap \'rm -f -- "$own"\' EXIT; trap exit HUP TERM PIPE',
+    '[[ -f $request && $(tail -n 1 "$request") != taken ]] || { echo "$mark gone"; exit; }',
+    `printf '%s\\n' ${seal(place.id, { who })} >"$own" || exit`,
+    'while (( SECONDS < 20 )); do',
+    '  state=$(tail -n 1 "$request" 2>/dev/null) || { echo "$mark gone"; exit; }',
+    '  [[ $state == taken ]] && { echo "$mark taken"; exit; }',
+    '  sleep 0.1',
+    'done',
+    'echo "$mark The run does not answer"',
+  ]);
+  if (said === 'gone') throw describeGone(place.id);
+  if (said !== 'taken') throw describeTrouble('The approval has not arrived', place, said);
+}
+
+function start({ id, host, signal }: Place, lines: readonly string[]) {
+  const mark = randomWord();
+  const prelude = [`mark=${mark} request=$folder/${nameFile(id)}`, 'umask 022; set -o noclobber'];
+  return { ...startScript(host, [...prelude, ...lines], mark, signal), mark };
+}
+
+async function ask(place: Place, lines: readonly string[]): Promise<string> {
+  const { shell, answer } = start(place, lines);
+  return await answer.finally(() => endShell(shell));
+}
+
+function describeGone(id: RequestId): UserError {
+  return new UserError(
+    `There is no request \`${formatRequestId(id)}\` to approve`,
+    `a request ends after ${validMinutes} minutes, and when its step is approved or skipped, or its values change. Ask for a new one`,
+  );
+}
+
+function describeTrouble(what: string, { id, host }: Place, said: string): HostTrouble {
+  const command = [...host.prefix, 'bash'].join(' ');
+  const cause = new Error(safeLine(said).slice(0, 500));
+  return new HostTrouble(`${what} on \`${id.target}\` with \`${command}\``, cause);
+}

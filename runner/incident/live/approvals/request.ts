@@ -1,0 +1,88 @@
+// A request for approval, and its answer. Both lie where other accounts can read them, so they are encrypted with a code
+// that only those learn who are asked to approve.
+import { createCipheriv, createDecipheriv, createHash, randomBytes } from 'node:crypto';
+import * as z from 'zod';
+import { UserError } from '../../../errors.ts';
+
+export const requestSchema = z.object({
+  /** Who waits, as in `alice` or `assistant of alice`. */
+  who: z.string(),
+  /** The person who has agreed already, and so cannot be the second one. Absent: anybody may approve. */
+  first: z.string().optional(),
+  page: z.string(),
+  title: z.string(),
+  step: z.string(),
+  /** By which the policy treats the step, with its cause. */
+  class: z.string(),
+  target: z.string(),
+  code: z.string(),
+  /** The person does the step, and the approval says that it is done. */
+  byHand: z.boolean().optional(),
+  /** Parameters of the page and the variables that the step uses, without secrets. */
+  values: z.record(z.string(), z.string()),
+  directory: z.string().optional(),
+  above: z.array(z.string()).readonly(),
+  warnings: z.array(z.string()).readonly(),
+});
+
+export const answerSchema = z.object({ who: z.string() });
+
+export type ApprovalRequest = z.infer<typeof requestSchema>;
+
+/** What a colleague has to name, as in `production.3f9c0a71d2b84e56`. */
+export interface RequestId {
+  readonly target: string;
+  readonly code: string;
+}
+
+export function createRequestId(target: string): RequestId {
+  return { target, code: randomBytes(8).toString('hex') };
+}
+
+export function formatRequestId({ target, code }: RequestId): string {
+  return `${target}.${code}`;
+}
+
+export function parseRequestId(text: string): RequestId {
+  const [, target, code] = /^(.+)\.([\da-f]{16})$/.exec(text) ?? [];
+  if (target !== undefined && code !== undefined) return { target, code };
+  throw new UserError(
+    `Unexpected request \`${text}\`, expected one such as \`production.3f9c0a71d2b84e56\``,
+    'copy the whole command that the waiting run shows',
+  );
+}
+
+/** Returns a name that does not give the code away. */
+export function nameFile({ code }: RequestId): string {
+  return `runbook-approval.${derive('name', code).toString('hex', 0, 8)}`;
+}
+
+const nonceBytes = 12;
+const tagBytes = 16;
+
+/** Returns one line of base64. */
+export function seal({ code }: RequestId, value: object): string {
+  const nonce = randomBytes(nonceBytes);
+  const cipher = createCipheriv('aes-256-gcm', derive('key', code), nonce);
+  const body = Buffer.concat([cipher.update(JSON.stringify(value)), cipher.final()]);
+  return Buffer.concat([nonce, cipher.getAuthTag(), body]).toString('base64');
+}
+
+/** Returns undefined for a line that was not sealed with this code, or is not whole. */
+export function unseal({ code }: RequestId, line: string): unknown {
+  const bytes = Buffer.from(line, 'base64');
+  try {
+    const nonce = bytes.subarray(0, nonceBytes);
+    const options = { authTagLength: tagBytes };
+    const decipher = createDecipheriv('aes-256-gcm', derive('key', code), nonce, options);
+    decipher.setAuthTag(bytes.subarray(nonceBytes, nonceBytes + tagBytes));
+    const body = decipher.update(bytes.subarray(nonceBytes + tagBytes));
+    return JSON.parse(Buffer.concat([body, decipher.final()]).toString());
+  } catch {
+    return undefined;
+  }
+}
+
+function derive(purpose: string, code: string): Buffer {
+  return createHash('sha256').update(`${purpose} ${code}`).digest();
+}

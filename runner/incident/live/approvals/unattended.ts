@@ -1,0 +1,72 @@
+// Waits for the second person in a run that nobody leads.
+import { isHostTrouble } from '../../../errors.ts';
+import { usedNames } from '../../../model/used-names.ts';
+import { canAsk } from '../../../project/runs/enforce-policy.ts';
+import { safeLine } from '../../../results/report/safe-lines.ts';
+import type { GateVisit } from '../../../run/context.ts';
+import type { Io } from '../../../system/io.ts';
+import type { Approvals } from './approvals.ts';
+
+/** Resolves to the reason why the step must not run, if there is one. */
+export async function awaitSecondPerson(
+  visit: GateVisit,
+  approvals: Approvals,
+  io: Io,
+): Promise<string | undefined> {
+  if (!approvals.needSecondPerson(visit)) return undefined;
+  const wait = () => askAndWait(visit, approvals, io);
+  try {
+    if (await (visit.alone?.(wait) ?? wait())) return undefined;
+    return `No second person has approved step \`${visit.step.id}\``;
+  } catch (error) {
+    if (!isHostTrouble(error)) throw error;
+    return visit.masker.mask(`Step \`${visit.step.id}\` needs a second person. ${error.message}`);
+  }
+}
+
+/** Resolves to whether the step may run. */
+async function askAndWait(visit: GateVisit, approvals: Approvals, io: Io): Promise<boolean> {
+  const briefing = { values: await readValues(visit), above: [], warnings: [] };
+  const request = await approvals.ask(visit, briefing, approvals.operator);
+  const say = (line: string) => io.stderr.write(`${safeLine(line)}\n`);
+  for (const line of ['', ...approvals.describeWait(visit, request)]) await say(line);
+  void request.chatProblem.then(async (problem) => {
+    if (problem !== undefined) await say(`note: the chat has not got the request: ${problem}`);
+  });
+  const mayType = approvals.mayGoAlone && canAsk(io);
+  if (mayType) await say('If nobody can be reached, type a reason to go on alone.');
+
+  const answered = new AbortController();
+  const signal = AbortSignal.any([io.signal, answered.signal]);
+  const outcome = await Promise.race([
+    request.approver.then((approver) => ({ approver, reason: undefined })),
+    awaitReason(mayType, signal, io).then((reason) => ({ approver: undefined, reason })),
+  ]);
+  answered.abort();
+  if (outcome.approver !== undefined) {
+    approvals.grant(visit, [outcome.approver]);
+    await say(`Approved by ${outcome.approver}.`);
+  } else if (outcome.reason === undefined) await approvals.withdraw();
+  else await approvals.goAlone(visit, outcome.reason);
+  return (outcome.approver ?? outcome.reason) !== undefined;
+}
+
+/** Resolves to undefined when `signal` aborts. The end of the input leaves the colleague time. */
+async function awaitReason(
+  mayType: boolean,
+  signal: AbortSignal,
+  io: Io,
+): Promise<string | undefined> {
+  let typed = mayType ? '' : undefined;
+  while (typed === '') typed = (await io.stdin.readLine(signal))?.trim();
+  if (typed !== undefined || signal.aborted) return typed;
+  await new Promise((resolve) => signal.addEventListener('abort', resolve));
+  return undefined;
+}
+
+async function readValues({ step, read, masker }: GateVisit): Promise<Record<string, string>> {
+  const known = Object.entries(await read(usedNames(step))).flatMap(([name, value]) =>
+    value === null ? [] : [[name, masker.maskValue(name, value)]],
+  );
+  return Object.fromEntries(known);
+}
