@@ -29,6 +29,7 @@ export {
 } from './model/first-screen.ts';
 export { placeholdersOf } from './model/placeholders.ts';
 export { listTags, type Plan, type PlannedPhase } from './model/plan.ts';
+export { isQuestion } from './model/question.ts';
 export type { RunbookReport, RunEnd, RunReport, StepReport, Totals } from './model/report.ts';
 export { findFirstCommand, hasFinished, hasPassed } from './model/report.ts';
 export { findReviewProblem } from './model/review.ts';

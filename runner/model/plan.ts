@@ -84,6 +84,8 @@ export interface Plan {
   readonly seed?: { readonly given: number; readonly own: number };
   /** Values of parameters known before the run. Captures of the fixture are added later. */
   readonly parameters: Readonly<Record<string, string>>;
+  /** The caller's values that answer questions. An alert's label or a default never does. Absent: none. */
+  readonly answers?: Readonly<Record<string, string>>;
   /** Absent: no linked page takes a parameter from a label of the alert. */
   readonly alert?: AlertValues;
   /** In a diagnosis, the label `alertname`, which the page's steps get. Absent: they get none. */

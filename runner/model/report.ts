@@ -39,6 +39,8 @@ export interface StepReport {
   readonly captured?: Readonly<Record<string, string>>;
   /** It was not executed: a person did it, or the stand-in of a scenario. */
   readonly byHand?: true;
+  /** It is a step by hand that has got its answer, so nobody has had to take over. */
+  readonly answered?: true;
   /** It was skipped as a step by hand for which nothing waits. */
   readonly later?: true;
   /** What the audit saw it change. Absent: it is read-only, or there was no audit. */

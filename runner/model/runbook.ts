@@ -219,6 +219,8 @@ export interface ScenarioFacts {
   readonly rollback: boolean;
   /** The anchor of the section at which the run begins. Absent: the main path runs. */
   readonly section?: string;
+  /** By the name of a step by hand, its answer each time that it is asked. The last one repeats. Absent: none. */
+  readonly answers?: Readonly<Record<string, readonly string[]>>;
   /** Phrases that a step by hand must contain for *By hand* to act. Absent: it acts at the first such step. */
   readonly asked?: readonly string[];
   /** Why the Outcome may pass without the page. Absent: its control run must fail. */

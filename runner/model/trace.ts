@@ -43,6 +43,8 @@ export interface RecordedVisit {
   readonly shell?: Readonly<Record<string, string | null>> | undefined;
   /** For a manual step that the scenario has done: the phrases that it must contain. */
   readonly asked?: readonly string[] | undefined;
+  /** It is a step by hand that the scenario or the caller has answered. */
+  readonly isAnswered?: true | undefined;
 }
 
 export interface VisitOutput {

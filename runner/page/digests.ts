@@ -1,7 +1,9 @@
 // Short hashes by which a record tells what an edit has changed. None of them depends on prose, or on a place on the page.
+
 import { createHash } from 'node:crypto';
 import type { DecisionRow } from '../model/decision.ts';
 import type { Plan } from '../model/plan.ts';
+import { isQuestion } from '../model/question.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
 import { classOf } from '../model/step-class.ts';
 import { outlineParameters, outlineSteps } from './step-outline.ts';
@@ -13,7 +15,7 @@ export function digestSteps(page: Runbook): string {
 
 /** Of all that decides what a step executes, for how long, and what the audit allows it. A manual step executes nothing. */
 export const digestCommand = remember((step: Step) => {
-  if (step.isByHand) return digest('by hand');
+  if (step.isByHand) return digest(isQuestion(step) ? 'question' : 'by hand');
   const { language, code, timeoutMs, eventually, stays, background, mergesStderr, changes } = step;
   const timing = [timeoutMs, eventually, stays, background];
   const reader = step.client === undefined ? language : [language, step.client];

@@ -3,7 +3,7 @@
 import type { Diagnostic } from '../model/diagnostic.ts';
 import { listVariables } from '../model/instruction.ts';
 import { allSteps, findHeading, includeUndos, stepsBelow } from '../model/outline.ts';
-import type { Runbook, Step } from '../model/runbook.ts';
+import type { Runbook, ScenarioFacts, Step } from '../model/runbook.ts';
 import {
   alertVariable,
   beforeEach,
@@ -59,6 +59,7 @@ export function checkHandOver(
         ),
       ),
     ...checkSection(page, frontMatter.section).map((message) => refuse('section', message)),
+    ...checkAnswers(frontMatter.answers, set).map((message) => refuse('answers', message)),
     ...checkAsked(scenario, set).map((message) => refuse('asked', message)),
     ...declared
       .filter((each) => each.default === undefined)
@@ -89,7 +90,18 @@ function checkAsked(scenario: Runbook, set: ReadonlySet<string>): readonly strin
   const asked = scenario.scenario?.asked ?? [];
   if (asked.length > 0 && scenarioSteps(scenario, 'By hand').length === 0)
     return ['Unexpected `asked` without a stand-in, expected a step below `## By hand`'];
-  return asked
+  return checkVariables(asked, set);
+}
+
+function checkAnswers(
+  answers: ScenarioFacts['answers'],
+  set: ReadonlySet<string>,
+): readonly string[] {
+  return checkVariables(Object.values(answers ?? {}).flat(), set);
+}
+
+function checkVariables(texts: readonly string[], set: ReadonlySet<string>): readonly string[] {
+  return texts
     .flatMap(listVariables)
     .filter((name) => !set.has(name))
     .map(

@@ -1,6 +1,8 @@
 // Creates the plans of a page's runs from the runbook and its fixture.
 
+import { allSteps } from '../model/outline.ts';
 import type { LeftOut, Plan, PlannedPhase, PlannedTarget, WorkingFolder } from '../model/plan.ts';
+import { listAnswerNames } from '../model/question.ts';
 import { listRollbackPath, listSteps } from '../model/run-order.ts';
 import type { Runbook } from '../model/runbook.ts';
 import { withChosenTabs } from './chosen-tabs.ts';
@@ -110,6 +112,7 @@ export function planRun(
       ...(isLive && givenVariables(page, options)),
       ...settleParameters(page, around, options).values,
     },
+    ...selectAnswers([page, ...linked], options),
     secrets: secretNames(page, around, [
       ...(options.secrets ?? []),
       ...linked.flatMap((other) => secretNames(other, undefined, [])),
@@ -119,6 +122,15 @@ export function planRun(
     ...(leftOut.length > 0 && { leftOut }),
   };
   return withSeed(plan, setup, options.seed);
+}
+
+function selectAnswers(
+  pages: readonly Runbook[],
+  { given = {} }: PlanOptions,
+): Pick<Plan, 'answers'> {
+  const names = listAnswerNames(pages.flatMap(allSteps));
+  const answers = Object.entries(given).filter(([name]) => names.includes(name));
+  return answers.length > 0 ? { answers: Object.fromEntries(answers) } : {};
 }
 
 function findPlace(

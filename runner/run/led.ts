@@ -1,5 +1,7 @@
 // Runs the steps of a phase that a person or an assistant leads.
+
 import type { PlannedPhase } from '../model/plan.ts';
+import { isQuestion } from '../model/question.ts';
 import type { StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
 import { listLostNames } from '../plan/walk/lost-values.ts';
@@ -8,6 +10,7 @@ import type { Bindings } from '../plan/walk/state.ts';
 import type { RunState } from './run-state.ts';
 import { withSettledRow } from './settled-row.ts';
 import type { RanStep, RunStepOptions, StepController, StepTurn } from './step-controller.ts';
+import { reportReply } from './step-report.ts';
 import type { StepVisit } from './visit.ts';
 import { walk } from './walk.ts';
 
@@ -33,9 +36,10 @@ export async function runControlled(
     let before: Bindings = {};
     const run = async (options: RunStepOptions = {}): Promise<RanStep> => {
       before = await steps.read(visited.undoNames);
-      ran =
-        notExecuted(visited.step, skip) ??
-        withSettledRow(visited, await steps.run(visited, options));
+      const taken = isQuestion(visited.step)
+        ? await answer(visited, options, steps)
+        : (notExecuted(visited.step, skip) ?? (await steps.run(visited, options)));
+      ran = withSettledRow(visited, taken);
       return ran;
     };
     if (phase.kind === 'steps') stopReason ??= state.ending?.skipReason;
@@ -80,6 +84,16 @@ export async function runControlled(
       if (stopReason === undefined || state.ending) state.context.onBind?.(bindings);
     },
   });
+}
+
+async function answer(
+  { phase, step }: StepVisit,
+  { reply }: RunStepOptions,
+  { inspect }: LedSteps,
+): Promise<RanStep> {
+  if (reply === undefined) throw new Error(`The question \`${step.id}\` has got no answer`);
+  await inspect({ variables: reply.captured, keepsLoss: true });
+  return { ...reply, report: reportReply(phase, step, reply), isShellLost: false };
 }
 
 function notExecuted(step: Step, skip: (reason: string) => StepReport): RanStep | undefined {

@@ -1,6 +1,7 @@
 // Hook that decides before each step what to do, instead of running all steps until one does not pass.
 
 import type { Masker } from '../mask/masker.ts';
+import type { Reply } from '../model/question.ts';
 import type { StepReport } from '../model/report.ts';
 import type { ShellParts } from '../model/shell-parts.ts';
 import type { Bindings } from '../plan/walk/state.ts';
@@ -8,6 +9,8 @@ import type { GateVisit } from './context.ts';
 import type { StepVisit } from './visit.ts';
 
 export interface RunStepOptions {
+  /** A question needs it. */
+  readonly reply?: Reply | undefined;
   /** Exported to this step and all later ones. Default: none. */
   readonly variables?: Readonly<Record<string, string>>;
   /** Interrupts only this step. Its shell is lost then, like after a deadline. */

@@ -7,6 +7,7 @@ import { mayHoldUnknownSecret, withheldOutput } from '../mask/unknown-secret.ts'
 import { describeWhen } from '../model/decision.ts';
 import type { Observation } from '../model/observation.ts';
 import { ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
+import type { Reply } from '../model/question.ts';
 import type { StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
 import { joinStreams } from '../model/screen-text.ts';
@@ -80,6 +81,11 @@ export function reportExample(
   );
   const output = streams.filter((text) => text !== '').join('\n');
   return { example: { output, values: maskValues(Object.fromEntries(used), values.masker) } };
+}
+
+export function reportReply(phase: PlannedPhase, step: Step, { row }: Reply): StepReport {
+  const { reason: _, ...done } = reportNotRun(phase, step, 'skip', '');
+  return { ...done, outcome: 'pass', answered: true, ...reportRow(step, row) };
 }
 
 export function reportRow({ decision }: Step, index: number | undefined): Pick<StepReport, 'row'> {

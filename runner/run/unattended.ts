@@ -11,8 +11,9 @@ import type { StepResult } from '../plan/walk/machine.ts';
 import type { Bindings } from '../plan/walk/state.ts';
 import { bindText, readBindings } from '../shell/bindings.ts';
 import type { Session } from '../shell/session.ts';
-import { judgeRequest, readInstruction, readPhrases } from './asked-by-hand.ts';
+import { readInstruction } from './asked-by-hand.ts';
 import { auditStep } from './audited.ts';
+import { takeByHand } from './by-hand.ts';
 import { proveUndo, shouldInterrupt } from './proofs.ts';
 import { executeRecorded } from './recorded.ts';
 import type { RunState } from './run-state.ts';
@@ -152,7 +153,7 @@ async function take(
       ? ((await gate?.(asked)) ?? (await recorder?.findObjection(asked)))
       : undefined;
   if (limit) limit.endsAt += performance.now() - askedAt;
-  if (step.isByHand) return takeByHand(run, visit, session);
+  if (step.isByHand) return await takeByHand(run, visit, session, { read, runUnattended });
   if (refusal !== undefined) {
     run.handOver('consent', refusal, visit);
     run.finish(run.notRun(phase, step, 'skip', refusal), visit);
@@ -241,58 +242,4 @@ async function findReplaced(
       `\`${name}\` was \`${plan.parameters[name]}\` at the start, and is \`${value ?? ''}\` for this change`,
     ]),
   );
-}
-
-/** In a scenario, its section *By hand* does what the person would, if the page has asked for that. */
-async function takeByHand(
-  run: RunState,
-  visit: StepVisit,
-  page: Session | NoShell,
-): Promise<StepEnd> {
-  const { phase, step } = visit;
-  const { scenario } = run.plan;
-  if (scenario === undefined || scenario.standIn.length === 0 || run.hasStoodIn) {
-    const reason = `Step \`${step.id}\` must be done by hand`;
-    run.tracer?.noteManualStep(phase.file, step, undefined);
-    await readForTrace(run, visit, page);
-    run.handOver('by-hand', reason, visit);
-    run.finish(run.notRun(phase, step, 'skip', reason), visit);
-    return stopped;
-  }
-  run.hasStoodIn = true;
-  const standIn = { kind: 'stand-in', file: scenario.file, steps: scenario.standIn } as const;
-  const shells = { page, scenario: await run.scenarioShell(standIn) };
-  const { asked = [] } = scenario.facts;
-  const wrong = await judgeRequest({ instruction: step.code, asked, shells });
-  if (wrong !== undefined) {
-    run.finish(
-      { ...run.notRun(phase, step, 'error', wrong.reason), outcome: wrong.outcome },
-      visit,
-    );
-    return stopped;
-  }
-  run.tracer?.noteManualStep(phase.file, step, await readPhrases(asked, shells.scenario));
-  await readForTrace(run, visit, page);
-  run.standInBriefing = {
-    instruction: await readInstruction(step.code, page),
-    diagnoses: run.diagnoses,
-  };
-  await run.audit?.recordChanges();
-  const hasPassed = await run.intervene(undefined, () =>
-    runUnattended(run, standIn, shells.scenario),
-  );
-  await run.audit?.record();
-  const { reason: _, ...done } = run.notRun(phase, step, 'skip', '');
-  const skipped = run.notRun(phase, step, 'skip', 'The stand-in of the scenario did not pass');
-  run.finish(hasPassed ? { ...done, outcome: 'pass', byHand: true } : skipped, visit);
-  return hasPassed ? held : stopped;
-}
-
-/** The trace keeps the variables of a manual step that only the shell knows, so that a new wording can be filled in. */
-async function readForTrace(
-  run: RunState,
-  { phase, step }: StepVisit,
-  page: Session | NoShell,
-): Promise<void> {
-  if (run.tracer !== undefined) await readShell(run, phase, page, usedNames(step));
 }

@@ -4,6 +4,7 @@ import {
   allSteps,
   type CarriedRun,
   digestSteps,
+  isQuestion,
   isRecordedPass,
   type PastResult,
   type Runbook,
@@ -73,7 +74,7 @@ export function summarizePage(results: readonly TestResult[], page: Runbook): Pa
   const own = tests.filter((test) => test.file === file);
   const steps = listStepResults(runs, page);
   const executed = new Set(steps.map(({ id }) => id));
-  const commands = allSteps(page).filter(({ isByHand }) => !isByHand);
+  const commands = allSteps(page).filter((step) => !step.isByHand || isQuestion(step));
   const skipped = commands.filter(({ skipReason }) => skipReason !== undefined).length;
   const figures = {
     file,

@@ -53,6 +53,8 @@ export interface Brief extends Briefing {
 const longestValue = 2000;
 
 export class Briefer {
+  /** The name of the step that the run has come to. */
+  currentStep: string | undefined;
   readonly #of: BrieferOf;
   readonly #lostVariables: Set<string>;
   readonly #lostFunctions: Set<string>;
@@ -102,6 +104,7 @@ export class Briefer {
 
   /** Before anything else is done with the step. */
   noteVisit({ step, elements, procedure, undoes }: StepTurn): void {
+    this.currentStep = step.id;
     this.#awaited = new Set(undoes?.change.lost);
     this.#noteBindings(elements);
     this.#of.variables.overwrite(new Map(Object.entries(elements)));

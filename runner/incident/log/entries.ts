@@ -175,6 +175,12 @@ export const entrySchema = z.discriminatedUnion('kind', [
       z.object({ kind: z.enum(['fail', 'escalation']), step: z.string(), reason: z.string() }),
     ),
   }),
+  /** A person has written this down, at the step that they had come to. */
+  z.object({ ...common, kind: z.literal('note'), text: line, step: z.optional(line) }),
+  /** A reader has given their name, so the entries that follow are theirs. */
+  z.object({ ...common, kind: z.literal('name'), who: line }),
+  /** A reader has named the second person of a step. */
+  z.object({ ...common, kind: z.literal('approval'), step: line, who: line }),
   /** `back` withdraws the last result. All that precedes `import` came from someone else. */
   z.object({ ...common, kind: z.enum(['back', 'import']) }),
 ]);

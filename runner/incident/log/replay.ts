@@ -99,7 +99,8 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
   /** Values that the runner has asked for belong to the answer that follows them. */
   #findPreviousEntry(): Entry | undefined {
     return this.incident.entries.findLast(
-      (entry, index) => index < this.#index && !(entry.kind === 'value' && entry.source),
+      (entry, index) =>
+        index < this.#index && entry.kind !== 'note' && !(entry.kind === 'value' && entry.source),
     );
   }
 
@@ -127,6 +128,9 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
           this.cursor = resumeWalk(this.cursor, this.#findTry(this.cursor));
         return;
       case 'close':
+      case 'note':
+      case 'name':
+      case 'approval':
         return;
       default:
         entry satisfies never;

@@ -61,6 +61,12 @@ function describeEvent(entry: Exclude<Entry, StepEntry>): string {
       const where = entry.step ? ` at ${quoteCode(entry.step)}` : '';
       return `The run in a terminal has ended: ${entry.how}${where}`;
     }
+    case 'note':
+      return `Note${entry.step ? ` at ${quoteCode(entry.step)}` : ''}: ${quoteCode(maskForms(entry.text))}`;
+    case 'name':
+      return `The reader is ${quoteCode(entry.who)}`;
+    case 'approval':
+      return `${quoteCode(entry.step)} was approved by ${quoteCode(entry.who)}, says the reader`;
     case 'back':
       return 'Withdrew the last result';
     case 'import':

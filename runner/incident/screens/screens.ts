@@ -1,8 +1,10 @@
 // Formats the guide's screens as lines. Contains no input or output.
+
 import { nameClient, needsClient } from '../../model/clients.ts';
 import { escapeControls } from '../../model/escape-controls.ts';
 import { listExitCodes } from '../../model/exit-code.ts';
 import type { Expectation } from '../../model/expectation.ts';
+import { isQuestion } from '../../model/question.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
 import { classOf, describeClass, type StepClass } from '../../model/step-class.ts';
 import type { Colors } from './inline.ts';
@@ -93,7 +95,8 @@ export function stepLines(
   ];
   const head = `${colors.bold(escapeControls([`Step ${number} of ${of}`, ...where].join(' ')))}  ${step.id}`;
   // Its text is shown with the question, when the values are known.
-  if (step.isByHand) return [`${head}  ${colors.yellow('by hand')}`];
+  if (step.isByHand)
+    return [`${head}  ${colors.yellow(isQuestion(step) ? 'question' : 'by hand')}`];
   return [
     `${head}  ${facts.join(colors.dim(', '))}`,
     '',

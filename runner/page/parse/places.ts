@@ -1,4 +1,5 @@
 // Reports decisions, loops, steps by hand and background steps that stand where they cannot work.
+import { isQuestion } from '../../model/question.ts';
 import { statesChange } from '../../model/step-class.ts';
 import type { Table } from './blocks.ts';
 import { classifyTable, type Distance, readDecision } from './decision.ts';
@@ -33,6 +34,13 @@ export function attachDecision(
       ? 'no heading, code block or other decision may come between them; a `console` transcript cannot have a decision'
       : 'if the table is only an illustration, give it its own heading, and do not write `Continue` in it',
   );
+}
+
+/** A step by hand counts as a change, but a question does not, unless it says so. */
+export function settleQuestions(steps: readonly PlacedStep[]): void {
+  for (const { step, spans } of steps)
+    if (isQuestion(step) && !spans.has('risk') && step.undo === undefined)
+      Object.assign(step, { risk: 'read-only' });
 }
 
 export function reportPlaces(
@@ -77,7 +85,7 @@ function reportSecondPerson({ spans, role }: PlacedStep, isRunbook: boolean, rep
 function wrongPlaceOfDecision({ step, role }: PlacedStep, isRunbook: boolean): string | undefined {
   if (!isRunbook) return 'in a fixture or a scenario, expected it in a runbook';
   if (role !== 'body') return 'in Setup or Teardown, expected it among the steps of the operator';
-  if (step.background !== undefined || step.isByHand)
+  if (step.background !== undefined || step.isForLater)
     return 'below a step that is not waited for, expected it below one that prints its answer and ends';
   const repeats = step.decision?.rows.some(({ action }) => action === 'remedy');
   return repeats && statesChange(step)
@@ -88,7 +96,12 @@ function wrongPlaceOfDecision({ step, role }: PlacedStep, isRunbook: boolean): s
 function wrongPlaceOfHand({ step, role }: PlacedStep, isRunbook: boolean): string | undefined {
   if (!isRunbook || role === 'teardown')
     return 'where no person is asked, expected it among the steps of a runbook';
-  return step.expectations.length > 1
-    ? 'with an expectation, expected a read-only step below it that checks the result'
-    : undefined;
+  const [, sample, other] = step.expectations;
+  if (sample === undefined) return undefined;
+  if (step.captures.length === 0)
+    return 'with an expectation, expected a read-only step below it that checks the result';
+  const isOneLine = sample.kind === 'text' && sample.lines.length === 1 && other === undefined;
+  return isOneLine && step.decision === undefined && !step.isForLater
+    ? undefined
+    : 'with this capture, expected either a table or one line of `text expect`, and no `later`';
 }

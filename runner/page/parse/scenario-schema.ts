@@ -46,6 +46,9 @@ const firstScreen = z.union(
   },
 );
 
+/** YAML reads `3` as a number, and `true` as a boolean. */
+const answer = z.union([z.string().min(1), z.number(), z.boolean()]).transform(String);
+
 const shape = {
   fixture: form(slug, 'expected the name of a fixture, such as `cluster`').optional(),
   with: values('NODE_COUNT: 5'),
@@ -72,6 +75,11 @@ const shape = {
   rollback: z.boolean({ error: 'expected `true` or `false`' }).default(false),
   /** The anchor of the section at which the run begins. */
   section: z.string({ error: 'expected an anchor, such as `how-it-works`' }).exactOptional(),
+  answers: z
+    .record(z.string(), z.union([answer.transform((one) => [one]), z.array(answer).min(1)]), {
+      error: 'expected the names of steps by hand, each with its answer',
+    })
+    .exactOptional(),
   asked: z
     .union(
       [

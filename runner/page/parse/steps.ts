@@ -12,7 +12,7 @@ import type { JqProblem } from './jq-problem.ts';
 import { reportLanguage } from './language.ts';
 import { reportUnreadWord } from './near-misses.ts';
 import type { PlacedCapture, PlacedStep } from './placed-step.ts';
-import { attachDecision, reportPlaces } from './places.ts';
+import { attachDecision, reportPlaces, settleQuestions } from './places.ts';
 import { spanInLine } from './source-text.ts';
 import { markSqlSizes } from './sql-sizes.ts';
 import { type Block, isMarkedFence, isUndoFence, kindOf, withoutMark } from './step-block.ts';
@@ -113,6 +113,7 @@ export class StepReader {
 
   /** Checks that need the whole page. */
   finish(parameters: ReadonlySet<string>): void {
+    settleQuestions(this.#placed);
     reportPlaces(this.#placed, this.#options.isRunbook, this.#report);
     settleUndoRows(this.#placed, this.#options.isRunbook, this.#report);
     reportCaptures(this.#placed, parameters, this.#report);

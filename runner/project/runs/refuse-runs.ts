@@ -1,5 +1,8 @@
 // Usage errors that keep a selection of pages from running.
+
 import { NothingToDo, UserError } from '../../errors.ts';
+import { allSteps } from '../../model/outline.ts';
+import { listAnswerNames } from '../../model/question.ts';
 import { rollbackSteps } from '../../model/run-order.ts';
 import { type PlanProblem, undeclaredParameters } from '../../plan/parameters.ts';
 import { settersOf } from '../../plan/unset-variables.ts';
@@ -39,12 +42,14 @@ export function refuseUndeclared(
   if (Object.keys(param).length === 0) return;
   const libraries = new Set(pages.flatMap(({ library }) => library ?? []));
   const setters = isLive ? pages.map(({ runbook }) => settersOf(runbook)) : [];
+  const reached = [
+    ...pages.map(({ runbook }) => runbook),
+    ...[...libraries].flatMap((each) => [...each.pages.values()]),
+  ];
+  const answers = new Set(listAnswerNames(reached.flatMap(allSteps)));
   const [name] = undeclaredParameters(
-    [
-      ...pages.map(({ runbook }) => runbook),
-      ...[...libraries].flatMap((each) => [...each.pages.values()]),
-    ],
-    Object.keys(param).filter((given) => !setters.some((names) => names.has(given))),
+    reached,
+    Object.keys(param).filter((given) => ![answers, ...setters].some((names) => names.has(given))),
   );
   if (name === undefined) return;
   const file = pages.length === 1 ? pages[0]?.runbook.file : undefined;

@@ -19,7 +19,7 @@ export function carryOver(plan: Plan, run: JudgedRun, locate: Locate): CarriedRu
   const edited = [...listEditedPages(plan, recorded, locate)].map(([file, digest]) => {
     const before = recorded.pages[locate(file)]?.steps ?? [];
     const steps = path
-      .filter((each) => each.file === file && !(each.step.isByHand && !each.visit?.asked))
+      .filter((each) => each.file === file && !isHandOver(each))
       .map((each) => rewriteStep(each, before));
     return [locate(file), { digest, steps }] as const;
   });
@@ -47,4 +47,8 @@ function rewriteStep(
   const values = { ...visit?.values, ...captured };
   const example = { output: escapeControls(joinStreams(output)), values };
   return { ...own, example, changed: earlier?.changed };
+}
+
+function isHandOver({ step, visit }: ReplayedStep): boolean {
+  return step.isByHand === true && !visit?.asked && !visit?.isAnswered;
 }

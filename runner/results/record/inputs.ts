@@ -63,6 +63,8 @@ function describeGiven(plan: Plan, variables: Surroundings['variables']): Digest
   const given: Record<string, string> = {};
   for (const [name, value] of Object.entries(parameters))
     if (plan.scenario || value !== defaults.get(name)) given[name] = digestValue(name, value);
+  for (const [name, value] of Object.entries(plan.answers ?? {}))
+    given[name] = digestValue(name, value);
   for (const [name, value] of Object.entries(variables))
     given[`$${name}`] = digestValue(name, value);
   if (seed !== undefined && seed.given !== defaultSeed) given['--seed'] = `${seed.given}`;

@@ -113,7 +113,7 @@ class Replayer {
       return { kind: 'result', outcome: 'skip' };
     const visit = this.#findVisit(position);
     if (visit === undefined) return this.#takeNew(position);
-    if (step.isByHand) return this.#takeManual(position, visit);
+    if (step.isByHand && !visit.isAnswered) return this.#takeManual(position, visit);
     const answer = this.#judge(position, visit);
     if (answer === undefined) return undefined;
     this.#shell.bind(answer.captured);
@@ -195,7 +195,7 @@ class Replayer {
     const spot = { file, span: step.span };
     if (visit.command !== digestCommand(step))
       this.#note(spot, `The command of \`${step.id}\` has changed`);
-    else if (!this.#hasSameValues(spot, step, visit)) return undefined;
+    else if (!step.isByHand && !this.#hasSameValues(spot, step, visit)) return undefined;
     const judged = rejudgeStep(step, visit, this.#shell.variables);
     if (judged.kind === 'holds') {
       this.#compareCaptures(spot, visit, judged.answer);

@@ -1,5 +1,7 @@
 // Finds the steps and rows that are new or edited, and that no recorded run takes. A mistake in one would not show. Pure.
+
 import type { Plan } from '../../model/plan.ts';
+import { isQuestion } from '../../model/question.ts';
 import type { StaleReason } from '../../model/stale-reason.ts';
 import {
   listPlaces,
@@ -59,7 +61,8 @@ function listTaken({ file, step, row }: ReplayedStep): readonly Place[] {
 
 /** No test executes a manual or a skipped step, or takes the row that stands for a shared table. */
 function canBeWrong({ step, row }: Place): boolean {
-  return !step.isByHand && step.skipReason === undefined && row?.when.kind !== 'shared';
+  const isTaken = !step.isByHand || isQuestion(step);
+  return isTaken && step.skipReason === undefined && row?.when.kind !== 'shared';
 }
 
 function locatePlace({ file, step, row }: Place): Spot {

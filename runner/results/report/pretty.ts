@@ -141,7 +141,9 @@ class Lines {
     const attempts =
       report.attempts.length > 1 ? `  ${count(report.attempts.length, 'attempt')}` : '';
     const end = dim(
-      note ?? (report.byHand ? 'by hand' : `${formatTime(report.durationMs)}${attempts}`),
+      note ??
+        (report.answered && 'answered') ??
+        (report.byHand ? 'by hand' : `${formatTime(report.durationMs)}${attempts}`),
     );
     const trouble = formatTrouble(report, this.#paint, this.#out.room(4)).map((text) =>
       `    ${text}`.trimEnd(),

@@ -96,6 +96,10 @@ const step = z.object({
     .record(z.string(), z.string())
     .describe('What it captured, without secrets. Only in the diagnosis of an alert.')
     .exactOptional(),
+  answered: z
+    .literal(true)
+    .exactOptional()
+    .describe('It is a step by hand that has got its answer, so nobody has had to take over.'),
   byHand: z
     .literal(true)
     .describe('Present if a person did it, or the stand-in of a scenario.')

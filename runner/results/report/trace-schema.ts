@@ -41,6 +41,7 @@ const visit = z.object({
   noAnswer: z.string().optional(),
   shell: bindings.optional(),
   asked: texts.optional(),
+  isAnswered: z.literal(true).optional(),
 });
 
 export const traceSchema: z.ZodType<Trace> = z.object({

@@ -4,6 +4,7 @@ import { decode } from '../../judge/printable.ts';
 import { mayHoldUnknownSecret } from '../../mask/unknown-secret.ts';
 import { describeWhen } from '../../model/decision.ts';
 import type { Plan } from '../../model/plan.ts';
+import type { Reply } from '../../model/question.ts';
 import type { Step } from '../../model/runbook.ts';
 import { namesNeededBy } from '../../model/step-variables.ts';
 import type { ProvedUndo, RecordedVisit, Trace, VisitOutput } from '../../model/trace.ts';
@@ -48,6 +49,16 @@ export class Tracer {
   /** `asked` is undefined if nobody has done the step, so that the run has ended there. */
   noteManualStep(file: string, step: Step, asked: readonly string[] | undefined): void {
     this.#visits.push({ ...describeVisit(file, step, 0), asked });
+  }
+
+  noteReply(file: string, step: Step, { row: index, captured }: Reply): void {
+    const row = step.decision?.rows[index ?? -1];
+    this.#visits.push({
+      ...describeVisit(file, step, 0),
+      row: row && { index: index ?? 0, when: describeWhen(row), action: row.title },
+      captured: unlessEmpty(captured),
+      isAnswered: true,
+    });
   }
 
   /** `answers` come from the shell. Those that `variables` explains need not be kept, and neither does the folder. */

@@ -2,7 +2,7 @@
 
 import { UserError } from '../../../errors.ts';
 import { answerRequest, readRequest } from '../../../incident/live/approvals/exchange.ts';
-import { parseRequestId } from '../../../incident/live/approvals/request.ts';
+import { type ApprovalRequest, parseRequestId } from '../../../incident/live/approvals/request.ts';
 import { findLockHost } from '../../../incident/live/lock-host.ts';
 import { findPerson } from '../../../incident/live/witness.ts';
 import { briefingLines } from '../../../incident/screens/briefing.ts';
@@ -12,6 +12,7 @@ import { environmentOf } from '../../../project/runs/prepare-runs.ts';
 import { safeLine, safeLines } from '../../../results/report/safe-lines.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import type { Io } from '../../../system/io.ts';
+import { readAnswer } from './answer.ts';
 
 export async function approveCommand(
   given: string,
@@ -37,14 +38,12 @@ export async function approveCommand(
     );
   const waiting = safeLine(request.who.replace(/^assistant of /, 'The assistant of '));
   const { page, title, step, target, code } = request;
-  const kind = safeLine(request.class);
   // Next to the question, where a long step cannot push them off the screen.
   const notes = briefingLines({ values: {}, above: request.above, warnings: request.warnings });
+  const { choices } = request;
   await io.stderr.write(
     [
-      request.byHand
-        ? `${waiting} waits for you to do a step by hand on \`${safeLine(target)}\`:`
-        : `${waiting} wants to run ${kind.startsWith('un') ? 'an' : 'a'} ${kind} step on \`${safeLine(target)}\`:`,
+      `${waiting} ${describeWish(request)} on \`${safeLine(target)}\`:`,
       '',
       `  ${safeLine(title)}  ${safeLine(page)}  step ${safeLine(step)}`,
       ...briefingLines({ ...request, above: [], warnings: [] }),
@@ -53,17 +52,26 @@ export async function approveCommand(
       '',
       ...notes,
       ...(notes.length === 0 ? [] : ['']),
-      `Type \`${safeLine(target)}\` ${request.byHand ? 'when it is done' : 'to let it run once'}: `,
+      choices
+        ? ''
+        : `Type \`${safeLine(target)}\` ${request.byHand ? 'when it is done' : 'to let it run once'}: `,
     ].join('\n'),
   );
-  const typed = await io.stdin.readLine(io.signal);
-  if (typed?.trim() !== target) {
-    await io.stderr.write('Not approved.\n');
+  const filled = choices && (await readAnswer(choices, io));
+  const isGiven = choices ? filled : (await io.stdin.readLine(io.signal))?.trim() === target;
+  if (!isGiven) {
+    await io.stderr.write(choices ? 'Not answered.\n' : 'Not approved.\n');
     return exitCodes.interrupted;
   }
-  await answerRequest(place, who);
+  await answerRequest(place, { who, filled });
   await io.stderr.write(
-    `Approved. ${request.who.startsWith('assistant of ') ? 'Tell the assistant to continue' : 'The run goes on'}.\n`,
+    `${choices ? 'Answered' : 'Approved'}. ${request.who.startsWith('assistant of ') ? 'Tell the assistant to continue' : 'The run goes on'}.\n`,
   );
   return exitCodes.pass;
+}
+
+function describeWish({ choices, byHand, class: stepClass }: ApprovalRequest): string {
+  if (choices) return 'waits for your answer';
+  if (byHand) return 'waits for you to do a step by hand';
+  return `wants to run ${stepClass.startsWith('un') ? 'an' : 'a'} ${safeLine(stepClass)} step`;
 }

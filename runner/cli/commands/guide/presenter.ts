@@ -55,9 +55,10 @@ export class Presenter {
   async report(turn: StepTurn, { report, captured, isShellLost, row }: RanStep): Promise<void> {
     const look = this.#options.look();
     const { colors } = look;
-    const verdict = report.byHand
-      ? `${mark(report, colors)} done by hand`
-      : `${mark(report, colors)} ${verdicts[report.outcome]}  ${colors.dim(formatTime(report.durationMs))}`;
+    const verdict =
+      report.byHand || report.answered
+        ? `${mark(report, colors)} ${report.answered ? 'answered' : 'done by hand'}`
+        : `${mark(report, colors)} ${verdicts[report.outcome]}  ${colors.dim(formatTime(report.durationMs))}`;
     const { code: _shownAlready, ...rest } = report;
     const details =
       report.outcome === 'pass'

@@ -1,4 +1,4 @@
-// Reads the answers of a guided run, and handles those that every question has: output, variable, and quit.
+// Reads the answers of a guided run, and handles those that every question has: output, variable, note, and quit.
 
 import { wrapText } from '../../../incident/live/wrap-text.ts';
 import { type Choice, fullOutputLines, promptLines } from '../../../incident/screens/screens.ts';
@@ -25,15 +25,17 @@ export class Prompts {
 
   /** Handles `output` and similar answers itself; returns any other, and `v` once a variable is set. `others`: aliases. */
   async choose(
-    choices: readonly Choice[],
+    given: readonly Choice[],
     others: Readonly<Record<string, string>> = {},
   ): Promise<string> {
     const { look } = this.#options;
+    const choices = given.toSpliced(-1, 0, { key: 'a', what: 'note' });
     for (;;) {
       const typed = await this.ask(promptLines(choices, look()));
       const key = others[typed] ?? typed;
       if (!choices.some((choice) => choice.key === key)) await this.#tellUnknown(typed, choices);
       else if (key === 'q') throw new Leaving();
+      else if (key === 'a') await this.#addNote();
       else if (key === 'o') await this.#showOutput();
       else if (key === 'v') {
         if (await this.#setVariable()) return key;
@@ -48,6 +50,12 @@ export class Prompts {
     const list = `${wanted.slice(0, -1).join(', ')} or ${wanted.at(-1)}`;
     const what = typed === '' ? 'empty answer' : `answer \`${safeLine(typed)}\``;
     await this.#say(...this.#wrapped(`Unexpected ${what}, expected ${list}; nothing was run.`));
+  }
+
+  async #addNote(): Promise<void> {
+    const { recorder, briefer } = this.#options;
+    const text = await this.ask('Note for the journal (press Enter to go back) › ');
+    if (text !== '') recorder.note(text, briefer.currentStep);
   }
 
   async #showOutput(): Promise<void> {

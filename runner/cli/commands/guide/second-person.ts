@@ -44,7 +44,7 @@ async function askAndWait(
   options: SessionOptions,
 ): Promise<string | undefined> {
   const { approvals, terminal, signal } = options;
-  const request = await approvals.ask(turn, brief, approvals.operator);
+  const request = await approvals.ask(turn, brief, { first: approvals.operator });
   void request.chatProblem.then(async (problem) => {
     if (problem !== undefined) await say(options, `The chat has not got the request: ${problem}`);
   });
@@ -57,7 +57,7 @@ async function askAndWait(
   return await terminal.duringWork(
     async () => {
       await say(options, ...approvals.describeWait(turn, request), 'Waiting. Ctrl-C stops that.');
-      return await Promise.race([request.approver, left]);
+      return (await Promise.race([request.approval, left]))?.who;
     },
     () => stop.abort(),
   );

@@ -4,6 +4,7 @@ import type { Brief } from '../../../incident/live/briefer.ts';
 import { undoesBeforeRetry } from '../../../incident/live/undo-notes.ts';
 import { nameOf } from '../../../incident/screens/step-place.ts';
 import type { RunEvent } from '../../../model/event.ts';
+import { isQuestion, type Reply } from '../../../model/question.ts';
 import type { StepReport } from '../../../model/report.ts';
 import { findRow } from '../../../plan/walk/decisions.ts';
 import { createFinding, isSameFinding } from '../../../plan/walk/finding.ts';
@@ -14,6 +15,7 @@ import type { Passing, RanStep, StepDecision, StepTurn } from '../../../run/step
 import { type AfterFailure, Dialogue, type Gate } from './dialogue.ts';
 import { LiveLine } from './live-line.ts';
 import { mark, Presenter } from './presenter.ts';
+import { type Answered, askQuestion } from './question.ts';
 import { awaitSecondPerson } from './second-person.ts';
 import type { SessionOptions } from './session-options.ts';
 
@@ -102,10 +104,10 @@ export class GuideSession {
 
   async #untilDecided(turn: StepTurn): Promise<StepDecision> {
     for (let isAgain = false; ; isAgain = true) {
-      const gate = await this.#agree(turn, isAgain);
+      const gate = await this.#ask(turn, isAgain);
       if (gate.kind === 'quit') return this.#leave(turn);
       if (gate.kind === 'skip') return this.#skip(turn, gate.reason);
-      const ran = await this.#run(turn);
+      const ran = await this.#run(turn, gate.reply);
       if (this.#options.signal.aborted) return this.#leave(turn);
       const after =
         ran.report.outcome === 'pass'
@@ -116,6 +118,11 @@ export class GuideSession {
       if (undoesBeforeRetry(turn))
         return await this.#goOn(turn, { reason: 'To try again', request: 'retry' });
     }
+  }
+
+  async #ask(turn: StepTurn, isAgain: boolean): Promise<Answered> {
+    if (!isQuestion(turn.step)) return await this.#agree(turn, isAgain);
+    return await askQuestion(turn, await this.#brief(turn, false), this.#options);
   }
 
   /** A remedy that an earlier process has left half done is not dropped without a question. */
@@ -193,7 +200,7 @@ export class GuideSession {
     return brief;
   }
 
-  async #run(turn: StepTurn): Promise<RanStep> {
+  async #run(turn: StepTurn, reply: Reply | undefined): Promise<RanStep> {
     const { terminal, recorder, isLive } = this.#options;
     const stop = new AbortController();
     const { colors } = this.#options.look();
@@ -201,7 +208,7 @@ export class GuideSession {
     this.#live = live;
     const ran = await terminal
       .duringWork(
-        () => recorder.run(turn, () => turn.run({ signal: stop.signal })),
+        () => recorder.run(turn, () => turn.run({ signal: stop.signal, reply })),
         () => stop.abort(),
       )
       .finally(() => live.end());

@@ -31,12 +31,10 @@ export function describeAnswer(given: StepAnswer, { gate: { target } }: PageSess
         { state: 'new-shell', reason: given.news },
       ];
     case 'needs-approval': {
-      const { command, warnings, task, first } = given;
+      const { command, warnings, task, first, choices } = given;
       const person = first === undefined ? 'A person' : `${first} has approved it. A second person`;
       const why =
-        task === undefined
-          ? `This step may change \`${target}\`.`
-          : `Only a person can do this step:\n${task}\nWhen it is done, they must say so.`;
+        task === undefined ? `This step may change \`${target}\`.` : describeTask(task, choices);
       return [
         [
           `${why} ${person} has to run \`${command}\` at a terminal; then call \`run_step\` again. This call has run nothing.`,
@@ -121,4 +119,10 @@ function quote({ stdout = '', stderr = '' }: StepReport): string {
     ...(stderr === '' ? [] : ['standard error:', stderr.trimEnd()]),
     mark,
   ].join('\n');
+}
+
+function describeTask(task: string, choices: readonly string[] | undefined): string {
+  if (choices === undefined)
+    return `Only a person can do this step:\n${task}\nWhen it is done, they must say so.`;
+  return `Only a person may answer this question:\n${task}\nThey choose from: ${choices.join('; ')}.`;
 }

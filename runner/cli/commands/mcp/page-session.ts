@@ -186,10 +186,12 @@ export class PageSession {
         return { kind: 'new-shell', news: brief.news };
       }
       const held = await this.gate.hold(turn, brief);
-      if (held !== undefined) return held;
+      if (held.kind !== 'cleared') return held;
       this.#onAttempt = onAttempt;
       this.#lastRun = turn;
-      const { report, isShellLost } = await this.#record.run(turn, () => turn.run({ signal }));
+      const { report, isShellLost } = await this.#record.run(turn, () =>
+        turn.run({ signal, reply: held.reply }),
+      );
       if (report.outcome === 'pass') await this.#goOn(turn, { kind: 'go-on' });
       return { kind: 'ran', report, isShellLost, ahead: await this.ahead() };
     });

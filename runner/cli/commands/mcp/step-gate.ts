@@ -2,10 +2,13 @@
 
 import type { Approvals } from '../../../incident/live/approvals/approvals.ts';
 import { validMinutes } from '../../../incident/live/approvals/exchange.ts';
+import type { ApprovalAnswer, ApprovalRequest } from '../../../incident/live/approvals/request.ts';
 import type { Brief } from '../../../incident/live/briefer.ts';
+import { createForm } from '../../../incident/live/question-form.ts';
 import type { Variables } from '../../../incident/live/variables.ts';
 import { fillIn } from '../../../incident/screens/briefing.ts';
 import type { Plan } from '../../../model/plan.ts';
+import { isQuestion, listChoices, type Reply } from '../../../model/question.ts';
 import type { Step } from '../../../model/runbook.ts';
 import { classOf, isChange } from '../../../model/step-class.ts';
 import { localTarget } from '../../../project/config/targets.ts';
@@ -22,8 +25,16 @@ export type Held =
       readonly warnings: readonly string[];
       /** What the person has to do before, for a step by hand. */
       readonly task?: string;
+      /** The step is a question with these choices. */
+      readonly choices?: readonly string[];
     }
   | { readonly kind: 'refused'; readonly reason: string };
+
+interface Cleared {
+  readonly kind: 'cleared';
+  /** The person's answer, if the step is a question. */
+  readonly reply?: Reply | undefined;
+}
 
 export interface GateOf {
   readonly plan: Plan;
@@ -38,7 +49,7 @@ interface Asked {
   readonly endsAt: number;
   readonly first: string | undefined;
   /** Absent: the request is still open. */
-  answer?: { readonly approver: string | undefined };
+  end?: { readonly approval: ApprovalAnswer | undefined };
 }
 
 export class StepGate {
@@ -66,8 +77,8 @@ export class StepGate {
     return isAsked ? 'needs approval' : 'runs';
   }
 
-  /** Undefined if the step may run now; an approval is used up then. */
-  async hold(turn: StepTurn, brief: Brief): Promise<Held | undefined> {
+  /** If the step may run now, its approval is used up. */
+  async hold(turn: StepTurn, brief: Brief): Promise<Held | Cleared> {
     const { step } = turn;
     const decision = this.decisionFor(step);
     const refused = await findStepAhead(turn, this.#of.plan, 'refuse');
@@ -81,7 +92,7 @@ export class StepGate {
       const reason = `The step uses ${names}, which no step of this run has set`;
       return { kind: 'refused', reason };
     }
-    if (decision === 'runs') return undefined;
+    if (decision === 'runs') return { kind: 'cleared' };
     return await this.#holdForApproval(turn, brief);
   }
 
@@ -90,41 +101,53 @@ export class StepGate {
     await this.#of.approvals.withdraw();
   }
 
-  async #holdForApproval(turn: StepTurn, brief: Brief): Promise<Held | undefined> {
-    const { approvals, variables } = this.#of;
+  async #holdForApproval(turn: StepTurn, brief: Brief): Promise<Held | Cleared> {
+    const { plan, approvals, variables } = this.#of;
     const isValid = this.#asked?.state === brief.state && Date.now() < this.#asked.endsAt;
-    let asked = isValid ? this.#asked : undefined;
-    const approver = asked?.answer?.approver;
-    if (
-      approver !== undefined &&
-      (asked?.first !== undefined || !approvals.needSecondPerson(turn))
-    ) {
-      approvals.grant(turn, asked?.first === undefined ? [approver] : [asked.first, approver]);
-      this.#asked = undefined;
-      return undefined;
+    const asked = isValid ? this.#asked : undefined;
+    const form = isQuestion(turn.step) ? await createForm(turn, plan, variables) : undefined;
+    if (asked !== undefined && asked.end === undefined) return this.#describe(turn, brief, asked);
+    const approval = asked?.end?.approval;
+    if (approval === undefined) return await this.#ask(turn, brief, { choices: form?.choices });
+    if (asked?.first === undefined && approvals.needSecondPerson(turn))
+      return await this.#ask(turn, brief, { first: approval.who });
+    const reply = form?.read(approval.filled ?? { choice: -1, values: {} });
+    if (typeof reply === 'string') {
+      const warnings = [...brief.warnings, variables.masker.mask(`${reply}.`)];
+      return await this.#ask(turn, { ...brief, warnings }, { choices: form?.choices });
     }
-    if (asked === undefined || asked.answer !== undefined)
-      asked = await this.#ask(turn, brief, approver);
-    const { step } = turn;
-    const { command, first } = asked;
-    const task = step.isByHand && variables.masker.maskKnown(fillIn(step.code, brief.values));
+    approvals.grant(
+      turn,
+      asked?.first === undefined ? [approval.who] : [asked.first, approval.who],
+    );
+    this.#asked = undefined;
+    return { kind: 'cleared', reply };
+  }
+
+  async #ask(
+    turn: StepTurn,
+    brief: Brief,
+    more: Pick<ApprovalRequest, 'first' | 'choices'>,
+  ): Promise<Held> {
+    const { command, approval } = await this.#of.approvals.ask(turn, brief, more);
+    const endsAt = Date.now() + validMinutes * 60_000;
+    const asked: Asked = { command, state: brief.state, endsAt, first: more.first };
+    void approval.then((given) => {
+      asked.end = { approval: given };
+    });
+    this.#asked = asked;
+    return this.#describe(turn, brief, asked);
+  }
+
+  #describe({ step }: StepTurn, { values, warnings }: Brief, { command, first }: Asked): Held {
+    const task = step.isByHand && this.#of.variables.masker.maskKnown(fillIn(step.code, values));
     return {
       kind: 'needs-approval',
       command,
-      warnings: brief.warnings,
+      warnings,
       ...(first !== undefined && { first }),
       ...(task && { task }),
+      ...(isQuestion(step) && { choices: listChoices(step).map(({ label }) => label) }),
     };
-  }
-
-  async #ask(turn: StepTurn, brief: Brief, first: string | undefined): Promise<Asked> {
-    const { command, approver } = await this.#of.approvals.ask(turn, brief, first);
-    const endsAt = Date.now() + validMinutes * 60_000;
-    const asked: Asked = { command, state: brief.state, endsAt, first };
-    void approver.then((who) => {
-      asked.answer = { approver: who };
-    });
-    this.#asked = asked;
-    return asked;
   }
 }

@@ -25,8 +25,7 @@ interface Parts {
 export interface OpenRequest {
   /** What the approver has to run. */
   readonly command: string;
-  /** Resolves to the person who has approved, or to undefined if the request has ended without one. */
-  readonly approver: Promise<string | undefined>;
+  readonly approval: PostedRequest['approval'];
   /** Resolves to the reason why the chat has not got the request, if there is one. */
   readonly chatProblem: Promise<string | undefined>;
 }
@@ -57,17 +56,21 @@ export class Approvals {
   }
 
   /** Replaces the open request. With `first`, it asks for a second person, and tells the chat. */
-  async ask(visit: StepVisit, briefing: Briefing, first?: string): Promise<OpenRequest> {
+  async ask(
+    visit: StepVisit,
+    briefing: Briefing,
+    { first, choices }: Pick<ApprovalRequest, 'first' | 'choices'>,
+  ): Promise<OpenRequest> {
     const { plan, env, options, io } = this.#request;
     await this.withdraw();
     const id = createRequestId(plan.target?.name ?? localTarget);
     const place = { id, host: findLockHost(plan.target, env, io.cwd), signal: io.signal };
-    this.#posted = await postRequest(place, { ...this.#describe(visit, briefing), first });
+    this.#posted = await postRequest(place, { ...this.#describe(visit, briefing), first, choices });
     const config = options.config === undefined ? '' : ` --config ${quoteWord(options.config)}`;
     const command = `runbook approve${config} ${quoteWord(formatRequestId(id))}`;
     const announcer = first === undefined ? undefined : this.#parts.announcer;
     const chatProblem = Promise.resolve(announcer?.announceRequest(visit.step, command));
-    return { command, approver: this.#posted.approver, chatProblem };
+    return { command, approval: this.#posted.approval, chatProblem };
   }
 
   /** Returns the lines that tell the operator what the run waits for. The indented one must not be wrapped. */

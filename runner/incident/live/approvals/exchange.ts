@@ -7,6 +7,7 @@ import { safeLine } from '../../../results/report/safe-lines.ts';
 import { randomWord } from '../../../system/random-word.ts';
 import { endShell, type LockHost, startScript } from '../lock-host.ts';
 import {
+  type ApprovalAnswer,
   type ApprovalRequest,
   answerSchema,
   formatRequestId,
@@ -21,8 +22,8 @@ import {
 export const validMinutes = 10;
 
 export interface PostedRequest {
-  /** Resolves to the person who has approved, or to undefined if the request has ended without one. */
-  readonly approver: Promise<string | undefined>;
+  /** Resolves to undefined if the request has ended without an approval. */
+  readonly approval: Promise<ApprovalAnswer | undefined>;
   readonly withdraw: () => Promise<void>;
 }
 
@@ -48,20 +49,20 @@ export async function postRequest(place: Place, request: ApprovalRequest): Promi
     'echo taken >>"$request"',
     'for try in {1..50}; do compgen -G "$request.*" >/dev/null || break; sleep 0.1; done',
   ]);
-  const { promise: approver, resolve } = Promise.withResolvers<string | undefined>();
+  const { promise: approval, resolve } = Promise.withResolvers<ApprovalAnswer | undefined>();
   let isTaken = false;
   if (shell.stdout)
     createInterface({ input: shell.stdout }).on('line', (line) => {
       const [, sealed = ''] = line.split(`${mark} answer `);
-      const { who } = answerSchema.safeParse(unseal(id, sealed)).data ?? {};
-      if (who === undefined || who === request.first || isTaken) return;
+      const { data } = answerSchema.safeParse(unseal(id, sealed));
+      if (data === undefined || data.who === request.first || isTaken) return;
       isTaken = true;
       shell.stdin?.end('\n');
-      resolve(who);
+      resolve(data);
     });
   shell.once('close', () => resolve(undefined));
   const said = await answer;
-  if (said === 'posted') return { approver, withdraw: () => endShell(shell) };
+  if (said === 'posted') return { approval, withdraw: () => endShell(shell) };
   await endShell(shell);
   throw describeTrouble('Cannot leave the request for approval', place, said);
 }
@@ -78,12 +79,12 @@ export async function readRequest(place: Place): Promise<ApprovalRequest> {
 }
 
 /** Resolves when the run has taken the approval, and throws if it does not. */
-export async function answerRequest(place: Place, who: string): Promise<void> {
+export async function answerRequest(place: Place, answer: ApprovalAnswer): Promise<void> {
   const said = await ask(place, [
     'own=$request.$$',
     'trap \'rm -f -- "$own"\' EXIT; trap exit HUP TERM PIPE',
     '[[ -f $request && $(tail -n 1 "$request") != taken ]] || { echo "$mark gone"; exit; }',
-    `printf '%s\\n' ${seal(place.id, { who })} >"$own" || exit`,
+    `printf '%s\\n' ${seal(place.id, answer)} >"$own" || exit`,
     'while (( SECONDS < 20 )); do',
     '  state=$(tail -n 1 "$request" 2>/dev/null) || { echo "$mark gone"; exit; }',
     '  [[ $state == taken ]] && { echo "$mark taken"; exit; }',

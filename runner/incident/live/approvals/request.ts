@@ -4,6 +4,15 @@ import { createCipheriv, createDecipheriv, createHash, randomBytes } from 'node:
 import * as z from 'zod';
 import { UserError } from '../../../errors.ts';
 
+const choiceSchema = z.object({
+  label: z.string(),
+  action: z.string(),
+  isSuggested: z.boolean(),
+  fields: z
+    .array(z.object({ name: z.string(), isSecret: z.boolean(), suggestion: z.string().optional() }))
+    .readonly(),
+});
+
 export const requestSchema = z.object({
   /** Who waits, as in `alice` or `assistant of alice`. */
   who: z.string(),
@@ -18,6 +27,8 @@ export const requestSchema = z.object({
   code: z.string(),
   /** The person does the step, and the approval says that it is done. */
   byHand: z.boolean().optional(),
+  /** The step is a question, and the approval is its answer. */
+  choices: z.array(choiceSchema).readonly().optional(),
   /** Parameters of the page and the variables that the step uses, without secrets. */
   values: z.record(z.string(), z.string()),
   directory: z.string().optional(),
@@ -25,8 +36,12 @@ export const requestSchema = z.object({
   warnings: z.array(z.string()).readonly(),
 });
 
-export const answerSchema = z.object({ who: z.string() });
+export const answerSchema = z.object({
+  who: z.string(),
+  filled: z.object({ choice: z.int(), values: z.record(z.string(), z.string()) }).optional(),
+});
 
+export type ApprovalAnswer = z.infer<typeof answerSchema>;
 export type ApprovalRequest = z.infer<typeof requestSchema>;
 
 /** What a colleague has to name, as in `production.3f9c0a71d2b84e56`. */

@@ -27,7 +27,7 @@ export async function awaitSecondPerson(
 /** Resolves to whether the step may run. */
 async function askAndWait(visit: GateVisit, approvals: Approvals, io: Io): Promise<boolean> {
   const briefing = { values: await readValues(visit), above: [], warnings: [] };
-  const request = await approvals.ask(visit, briefing, approvals.operator);
+  const request = await approvals.ask(visit, briefing, { first: approvals.operator });
   const say = (line: string) => io.stderr.write(`${safeLine(line)}\n`);
   for (const line of ['', ...approvals.describeWait(visit, request)]) await say(line);
   void request.chatProblem.then(async (problem) => {
@@ -39,7 +39,7 @@ async function askAndWait(visit: GateVisit, approvals: Approvals, io: Io): Promi
   const answered = new AbortController();
   const signal = AbortSignal.any([io.signal, answered.signal]);
   const outcome = await Promise.race([
-    request.approver.then((approver) => ({ approver, reason: undefined })),
+    request.approval.then((given) => ({ approver: given?.who, reason: undefined })),
     awaitReason(mayType, signal, io).then((reason) => ({ approver: undefined, reason })),
   ]);
   answered.abort();

@@ -92,6 +92,11 @@ export class JournalRecorder implements Recorder {
     });
   }
 
+  note(text: string, step: string | undefined): void {
+    const { journal, variables } = this.#parts;
+    journal.write({ kind: 'note', text: variables.masker.mask(text).slice(0, 4096), step });
+  }
+
   /** The run begins at this step, because the user has said so. */
   jump({ file, step }: StepVisit): void {
     this.#parts.journal.write({ kind: 'jump', file, step: step.id });
@@ -116,7 +121,7 @@ export class JournalRecorder implements Recorder {
   #describeResult(visit: StepVisit, report: StepReport): Omit<Result, 'at'> {
     const { masker } = this.#parts.variables;
     const { step } = visit;
-    const { outcome, reason, row, byHand, durationMs, stdout = '', stderr = '' } = report;
+    const { outcome, reason, row, byHand, answered, durationMs, stdout = '', stderr = '' } = report;
     return {
       kind: 'result',
       ...this.#place(visit),
@@ -132,7 +137,7 @@ export class JournalRecorder implements Recorder {
         class: classOf(step),
         language: step.language === 'shell' ? undefined : step.language,
         action: row?.action,
-        byHand,
+        byHand: byHand ?? answered,
         durationMs: Math.round(durationMs),
         stderr: shortenOutput(masker.mask(stderr)),
       },

@@ -1,4 +1,5 @@
-import type { DecisionRow } from '../../../model/decision.ts';
+import { isQuestion } from '../../../model/question.ts';
+import { type DecisionRow, describeWhen } from '../../../model/decision.ts';
 import type { Placeholder } from '../../../model/expectation.ts';
 import { allSteps } from '../../../model/outline.ts';
 import type { Step } from '../../../model/runbook.ts';
@@ -20,12 +21,14 @@ export function* unmatchableRow({ runbook }: CheckedPage): Iterable<Violation> {
 }
 
 function whyNever(
-  { when }: DecisionRow,
+  row: DecisionRow,
   above: readonly DecisionRow[],
   step: Step,
 ): string | undefined {
+  const { when } = row;
   if (when.kind === 'same' && !step.decision?.rows.some(({ action }) => action === 'remedy'))
     return 'no row leads to a remedy';
+  if (isQuestion(step)) return findRepetition(row, above);
   const takes = (other: DecisionRow, line: Line | undefined): boolean => {
     if (other.when.kind !== 'lines')
       return (
@@ -41,6 +44,12 @@ function whyNever(
   return lines.every((line) => line && absent.some((unwanted) => contains(line, unwanted)))
     ? 'the step fails with this output'
     : undefined;
+}
+
+/** A person chooses a whole row, so only one with the same words hides another. */
+function findRepetition(row: DecisionRow, above: readonly DecisionRow[]): string | undefined {
+  const same = above.find((other) => describeWhen(other) === describeWhen(row));
+  return same && `the row on line ${same.span.line} has the same answer`;
 }
 
 /** Whether all output with `special` also has `general`, word for word. */

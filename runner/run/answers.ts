@@ -1,0 +1,56 @@
+// Answers a question in a run without a person: from the scenario, or from `--param`.
+import { type Asking, judgeAnswer, judgeGivenAnswer } from '../judge/judge-answer.ts';
+import type { Plan } from '../model/plan.ts';
+import { isQuestion, listChoices, nameAnswer, type Reply } from '../model/question.ts';
+import type { Step } from '../model/runbook.ts';
+import { classOf, isChange } from '../model/step-class.ts';
+import { readInstruction } from './asked-by-hand.ts';
+import type { RunState } from './run-state.ts';
+import type { StepVisit } from './visit.ts';
+
+/** Resolves to the reply, to the reason why the given answer is none, or to undefined if nobody has given one. */
+export async function findReply(
+  run: RunState,
+  { phase, step }: StepVisit,
+): Promise<Reply | string | undefined> {
+  const { plan } = run;
+  const asking = describeAsking(plan, phase.file, run.values.of(phase));
+  if (plan.scenario === undefined)
+    return isQuestion(step) ? judgeGivenAnswer(step, plan.answers ?? {}, asking) : undefined;
+  const { answers = {} } = plan.scenario.facts;
+  const given = Object.hasOwn(answers, step.id) ? answers[step.id] : undefined;
+  if (!isQuestion(step)) {
+    // By hand acts once. After that, a step that only looks needs nobody.
+    const isDone = given !== undefined || (run.hasStoodIn && classOf(step) === 'read-only');
+    return isDone ? { captured: {} } : undefined;
+  }
+  const times = run.reports.filter(
+    ({ id, file, answered }) => answered && id === step.id && file === phase.file,
+  ).length;
+  const text = given?.[times] ?? given?.at(-1);
+  if (text === undefined) return undefined;
+  const shell = await run.scenarioShell({ kind: 'stand-in', file: plan.scenario.file, steps: [] });
+  return judgeAnswer(step, await readInstruction(text, shell), asking);
+}
+
+export function describeAsking(plan: Plan, file: string, variables: Asking['variables']): Asking {
+  const linked = Object.values(plan.route?.courses ?? {}).find((course) => course.file === file);
+  const own = file === plan.runbook.file ? plan.runbook.runbook?.parameters : undefined;
+  return { variables, parameters: own ?? linked?.parameters ?? [] };
+}
+
+/** Says why a run stops at a step by hand, and for a question, how to answer it. */
+export function describeUnanswered(step: Step, { scenario }: Plan): string {
+  if (!isQuestion(step) || (isChange(step) && scenario === undefined))
+    return `Step \`${step.id}\` must be done by hand`;
+  const choices = listChoices(step);
+  const [first] = choices;
+  const labels = choices.map(({ label }) => `\`${label}\``).join(' or ');
+  if (scenario !== undefined)
+    return `Step \`${step.id}\` is a question, and \`answers\` of the scenario lacks ${labels} for it`;
+  const options =
+    first?.row === undefined
+      ? (first?.fields ?? []).map(({ capture }) => `\`--param ${capture}=…\``).join(' and ')
+      : `\`--param ${nameAnswer(step)}=…\`, with ${labels},`;
+  return `Step \`${step.id}\` is a question for a person; ${options} answers it`;
+}

@@ -1,0 +1,154 @@
+// A step by hand that asks a question: in a scenario, in an unattended live run, in the guide and with an assistant.
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { openTerminal } from '../../support/terminal.ts';
+import { inFolder } from '../consent/person.ts';
+import { table } from '../plan/walk/walk-pages.ts';
+import { journalPath } from './commands/guide/guide-page.ts';
+import { connect, requestOf } from './commands/mcp/assistant.ts';
+import { check, fence, livePage } from './live-page.ts';
+import { cliEnvironment, main, node } from './run-cli.ts';
+
+const change = (name: string, text: string) =>
+  fence(`bash name=${name} risk=mutating undo="unneeded: a test"`, `echo "${text}" >>effects`);
+
+const body = [
+  fence('text name=which-line by=hand', 'Which line is up on the dashboard?'),
+  table(
+    '`errors` | Continue',
+    '`no errors` | Done',
+    '`node <NODE word>` | Continue with [Drain](#drain)',
+    'anything else | Stop: nothing is known about it',
+  ),
+  fence('text name=release by=hand', 'Ask the team for their last good release.'),
+  fence('text expect', '<VERSION integer>'),
+  change('roll-back', 'back to $VERSION'),
+  check('verify', 'fine'),
+  table('`fine` | Done'),
+  '## Drain\n\n',
+  change('drain', 'drain $NODE'),
+  check('drained', 'fine'),
+].join('');
+
+const scenario = (answers: string) =>
+  `---\ntitle: One\nscenario:\n  page: ../a.md\n  answers: ${answers}\n---\n\n## Cause\n\n${fence('bash', 'HIT=db-b')}## Outcome\n\n${check('served', 'served')}`;
+
+describe('a scenario', () => {
+  const runWith = async (answers: string) => {
+    const project = await livePage(body, '', { '_scenarios/one.md': scenario(answers) });
+    const { stdout, ...ran } = await project.runbook('run _scenarios/one.md --json');
+    return { ...ran, project, report: JSON.parse(stdout).runbooks[0] };
+  };
+
+  test.for([
+    ['{ which-line: errors, release: 41 }', ['back to 41']],
+    ['{ which-line: no errors }', []],
+    ['{ which-line: node $HIT }', ['drain db-b']],
+  ] as const)('takes the branch of %s, and has not handed over', async ([answers, effects]) => {
+    expect(await runWith(answers)).toMatchObject({
+      exitCode: 0,
+      effects,
+      report: { end: 'fixed' },
+    });
+  });
+
+  test.for([
+    [
+      '{ which-line: erors }',
+      'expected `errors`, `no errors`, `node <NODE word>` or `anything else`',
+    ],
+    ['{ which-line: errors, release: latest }', 'Unexpected answer `latest` to `release`'],
+    ['{ which-line: errors }', '`answers` of the scenario lacks'],
+  ] as const)('does not pass with %s', async ([answers, reason]) => {
+    const { exitCode, effects, report } = await runWith(answers);
+    expect([exitCode === 0, effects]).toEqual([false, []]);
+    expect(JSON.stringify(report)).toContain(reason);
+  });
+
+  test('still holds after a new wording of its question, but not after a new choice', async () => {
+    const { folder, runbook, text } = (await runWith('{ which-line: no errors }')).project;
+    const judge = async (from: string, to: string) => {
+      writeFileSync(join(folder, 'a.md'), text.replace(from, to));
+      return (await runbook('judge _scenarios/one.md')).exitCode;
+    };
+    expect(await judge('Which line', 'What line')).toBe(0);
+    expect(await judge('`no errors`', '`all is well`')).not.toBe(0);
+  });
+
+  test('covers a second step by hand that only looks', async () => {
+    const look = (name: string) => fence(`text name=${name} by=hand risk=read-only`, 'Look.');
+    const file = scenario('{}').replace(
+      '## Outcome',
+      `## By hand\n\n${fence('bash', 'true')}## Outcome`,
+    );
+    const { runbook } = await livePage(look('one') + look('two') + check('health', 'fine'), '', {
+      '_scenarios/one.md': file,
+    });
+    expect((await runbook('run _scenarios/one.md')).exitCode).toBe(0);
+    expect((await runbook('judge _scenarios/one.md')).exitCode).toBe(0);
+  });
+});
+
+test('an unattended run stops at a question, unless `--param` has answered it', async () => {
+  const { runbook } = await livePage(body);
+  const run = (params: string) => runbook(`run a.md --target here${params}`);
+  expect(await run('')).toMatchObject({
+    exitCode: 4,
+    stdout: expect.stringContaining('--param WHICH_LINE=…'),
+  });
+  expect(await run(' --param WHICH_LINE=errors')).toMatchObject({ exitCode: 4, effects: [] });
+  expect(await run(' --param WHICH_LINE=errors --param VERSION=x')).toMatchObject({
+    exitCode: 3,
+    effects: [],
+  });
+  expect(await run(' --param WHICH_LINE=errors --param VERSION=7')).toMatchObject({ exitCode: 0 });
+  expect((await run(' --param NODE=db-c')).effects).toEqual(['back to 7', 'drain db-c']);
+});
+
+describe('the guide', () => {
+  const guide = (folder: string, words: string, ...answers: string[]) =>
+    inFolder(folder, `guide a.md --target here --yes-read-only ${words}`.trim().split(' '), () =>
+      answers.shift(),
+    );
+
+  test('offers the choices, refuses a wrong value, and keeps the answers and a note', async () => {
+    const { folder, effects, runbook } = await livePage(body);
+    const screen = await guide(folder, '', 'a', 'began at 10:17', '1', 'latest', '41', 'y');
+    expect(screen).toContain('  2  no errors  →  Done');
+    expect(screen).toContain('Unexpected value of `VERSION`, expected an integer');
+    expect(effects()).toEqual(['back to 41']);
+    const { stdout } = await runbook(`journal ${journalPath(folder)}`);
+    expect(stdout).toMatch(/Note at `which-line`: `began at 10:17`.*Row `errors`.*`VERSION=41`/s);
+  });
+
+  test('only suggests a given value, and a resumed run keeps the answer', async () => {
+    const { folder, effects } = await livePage(body);
+    const screen = await guide(folder, '--param NODE=db-c', '3', '');
+    expect(screen).toMatch(/\(suggested\).*NODE \(press Enter for db-c\)/s);
+    expect(effects()).toEqual([]);
+    await guide(folder, '--resume', 'y');
+    expect(effects()).toEqual(['drain db-c']);
+  });
+});
+
+test('an assistant cannot answer, and the person does', async () => {
+  const { folder, effects } = await livePage(body);
+  const { call } = await connect(folder, ['--target', 'here'], { path: 'a.md' });
+  const parameters = { WHICH_LINE: 'errors' };
+  const { run } = (await call('start_runbook', { page: 'a.md', parameters })).data;
+  const asked = await call('run_step', { run, step: 'which-line' });
+  expect(asked.text).toContain('Only a person may answer');
+  const person = openTerminal([node, main, 'approve', requestOf(asked)], {
+    cwd: folder,
+    env: cliEnvironment,
+  });
+  await person.waitFor('1 to 4');
+  expect(person.shown()).toMatch(/errors.*\(suggested\)/);
+  person.type('3\r');
+  await person.waitFor('NODE (press');
+  person.type('db-a\r');
+  expect(await person.exit).toBe(0);
+  const { data } = await call('run_step', { run, step: 'which-line' });
+  expect([data['next'], effects()]).toEqual(['drain', []]);
+});
