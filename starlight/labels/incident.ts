@@ -1,5 +1,9 @@
 // Labels of an incident in the browser.
 export const incidentLabels = {
+  'answer.give': 'Answer',
+  'answer.giveOf': 'Answer: {{id}}',
+  'answer.choose': 'Choose your answer below.',
+  'answer.yours': 'Your answer:',
   'answer.paste': 'Paste what you got',
   'answer.output': 'Your output',
   'answer.private': 'From the command to the next prompt. It stays in this browser.',
@@ -74,6 +78,11 @@ export const incidentLabels = {
   'loop.unfinished': 'not finished',
   'demo.run': 'Run it, and paste the output',
   'demo.left': 'The recording has no output for this step. Start again',
+  'people.note': 'Note',
+  'people.name': 'Your name',
+  'people.second': 'Show this step to a colleague first. Who has agreed?',
+  'people.add': 'Add',
+  'people.noted': 'The log says that {{who}} has agreed.',
   'incident.name': 'Incident',
   'incident.log': 'Log',
   'incident.copyFirst': 'Copy its command',

@@ -1,5 +1,7 @@
 // The entry point for following an incident in a browser. It is large, so a page loads it after it has been shown.
 
+export { maskForms } from '../../mask/secrets.ts';
+export { isQuestion } from '../../model/question.ts';
 export { findJudgedLines } from '../../judge/judged-lines.ts';
 export { type DecisionRow, describeWhen } from '../../model/decision.ts';
 export { fillVariables } from '../../model/instruction.ts';

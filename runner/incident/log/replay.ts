@@ -100,7 +100,7 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
   #findPreviousEntry(): Entry | undefined {
     return this.incident.entries.findLast(
       (entry, index) =>
-        index < this.#index && entry.kind !== 'note' && !(entry.kind === 'value' && entry.source),
+        index < this.#index && !isRemark(entry) && !(entry.kind === 'value' && entry.source),
     );
   }
 
@@ -314,6 +314,11 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
       .slice(since + 1)
       .find((visit) => visit.file === file && namesNeededBy(visit.step).includes(name));
   }
+}
+
+/** It says something about people, and changes nothing about the steps. */
+function isRemark({ kind }: Entry): boolean {
+  return kind === 'note' || kind === 'name' || kind === 'approval';
 }
 
 function isOfRunner(entry: Entry): entry is LoggedVisit['entry'] & { readonly source: 'runner' } {

@@ -48,6 +48,7 @@ export function omitSecrets(incident: Incident): Incident {
     maskForms(secrets.reduce((rest, secret) => rest.replaceAll(secret, secretMarker), text));
   const shared = entries.map((entry): Entry => {
     if (entry.kind === 'value') return isOpen(entry.value) ? entry : { ...entry, value: '' };
+    if (entry.kind === 'note') return { ...entry, text: mask(entry.text) };
     if (entry.kind !== 'copy' && entry.kind !== 'result') return entry;
     // A command has its values in quotes. Without it, the log shows the command that the page has.
     const command = secrets.length === 0 ? entry.command : undefined;

@@ -4,6 +4,7 @@ import {
   findRepetition,
   findResult,
   isDone,
+  isQuestion,
   listQuestions,
   refuseCapture,
 } from '../../../runner/incident/log/index.ts';
@@ -20,11 +21,12 @@ import { t } from './text.ts';
 export function startAnswers(view: StepView): void {
   const { group, session, file, rows } = view;
   const [{ id, language }] = view.steps;
+  const isAsked = isQuestion(view.steps[0]);
   const hint = element('span', { className: 'answer-hint' });
   const done = element(
     'button',
-    { type: 'button', ariaLabel: t('answer.doneOf', { id }) },
-    t('answer.done'),
+    { type: 'button', ariaLabel: t(isAsked ? 'answer.giveOf' : 'answer.doneOf', { id }) },
+    t(isAsked ? 'answer.give' : 'answer.done'),
   );
   const controls = element(
     'div',
@@ -52,7 +54,7 @@ export function startAnswers(view: StepView): void {
     if (view.isNext && !wasNext) openFolds(group);
     wasNext = view.isNext;
     const isRepeated = view.has(view.replay.cursor.position) && findRepetition(view.replay);
-    hint.textContent = t(isRepeated ? 'answer.again' : 'answer.hint');
+    hint.textContent = isAsked ? t('answer.choose') : t(isRepeated ? 'answer.again' : 'answer.hint');
   });
 }
 
@@ -147,6 +149,6 @@ function recordClick(view: StepView, place: Element, row: number | undefined): v
     return;
   }
   const form = createQuestions(questions, record);
-  form.prepend(t('answer.ask'));
+  form.prepend(t(isQuestion(steps[0]) ? 'answer.yours' : 'answer.ask'));
   showQuestion(form, place);
 }

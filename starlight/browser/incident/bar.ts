@@ -12,6 +12,7 @@ import { createFirstCommand } from './first-command.ts';
 import { drawLog } from './log-view.ts';
 import { describeNext } from './next.ts';
 import { createResumeButton, nameIncident } from './open.ts';
+import { createLogForms } from './people.ts';
 import type { Session } from './session.ts';
 import { isOpen, listIncidents } from './store.ts';
 import { t } from './text.ts';
@@ -115,7 +116,7 @@ function createLog(session: Session): HTMLElement {
     'details',
     { className: 'incident-log' },
     summary,
-    element('div', {}, list, text, ...buttons, status),
+    element('div', {}, list, ...createLogForms(session), text, ...buttons, status),
   );
   const show = (): void => {
     status.textContent = '';

@@ -16,6 +16,7 @@ import { startGuideButton } from './guide-button.ts';
 import { startNamedFields } from './named-fields.ts';
 import { pinTarget, revealTarget, startNavigation } from './navigation.ts';
 import { openIncident, startChooser } from './open.ts';
+import { startSecondPerson } from './people.ts';
 import { showResult } from './result.ts';
 import { Session } from './session.ts';
 import { StepView } from './step-view.ts';
@@ -68,6 +69,7 @@ function followPage(session: Session, page: RunbookPage): void {
   for (const view of views) {
     startAnswers(view);
     startBasis(view);
+    startSecondPerson(view);
     startFilling(view);
     page.watch(() => showResult(view));
   }

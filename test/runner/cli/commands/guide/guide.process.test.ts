@@ -49,7 +49,7 @@ describe('a whole guided run', () => {
         expects
           <NODE word> is full
 
-      Enter run · s skip · k skip section · v variable · q quit ›"
+      Enter run · s skip · k skip section · v variable · a note · q quit ›"
     `);
     screen.answer('');
     await screen.waitFor(prompt);
@@ -66,10 +66,10 @@ describe('a whole guided run', () => {
           test -e mounted && touch wiped
 
       This step is destructive. To run it, type \`wipe-disk\`.
-      wipe-disk run · s skip · v variable · o output · q quit › wipe-disc
+      wipe-disk run · s skip · v variable · o output · a note · q quit › wipe-disc
       Unexpected answer \`wipe-disc\`, expected \`wipe-disk\`, \`s\`, \`v\`, \`o\` or \`q\`;
       nothing was run.
-      wipe-disk run · s skip · v variable · o output · q quit › wipe-disk
+      wipe-disk run · s skip · v variable · o output · a note · q quit › wipe-disk
       ✗ failed  0 ms
         disk.md:43
 
@@ -84,7 +84,7 @@ describe('a whole guided run', () => {
       ──────────  ───────────────────────────────────  ──────────────────────────
       Still full  A process keeps a deleted file open  Restart it; see \`lsof +L1\`
 
-      r retry · s go on · v variable · o output · t troubleshooting · q quit ›"
+      r retry · s go on · v variable · o output · t troubleshooting · a note · q quit ›"
     `);
     screen.answer('s');
     await screen.waitFor('Reason (press');
@@ -101,7 +101,7 @@ describe('a whole guided run', () => {
       ! Above this step, \`wipe-disk\` failed: Unexpected exit code \`1\`, expected \`0\`
       (reason given: mounted by hand | later).
 
-      Enter run · s skip · v variable · o output · q quit ›
+      Enter run · s skip · v variable · o output · a note · q quit ›
       ✓ passed  0 ms
           node-7 has a new disk
 
