@@ -272,7 +272,8 @@ export function findFailedGuard(steps: readonly StepReport[]): StepReport | unde
 /** Returns the first step of the page that a shell has executed. */
 export function findFirstCommand(steps: readonly StepReport[]): StepReport | undefined {
   return steps.find(
-    ({ phase, outcome, byHand, answered }) => phase === 'steps' && outcome !== 'skip' && !byHand && !answered,
+    ({ phase, outcome, byHand, answered }) =>
+      phase === 'steps' && outcome !== 'skip' && !byHand && !answered,
   );
 }
 

@@ -123,5 +123,7 @@ export function isBad({ outcome }: Pick<StepReport, 'outcome'>): boolean {
 
 /** Without an executed step, the outcome must not be a success. */
 function hasExecuted(reports: readonly StepReport[]): boolean {
-  return reports.some(({ phase, assertions, answered }) => phase === 'steps' && (assertions > 0 || answered));
+  return reports.some(
+    ({ phase, assertions, answered }) => phase === 'steps' && (assertions > 0 || answered),
+  );
 }

@@ -1,11 +1,11 @@
 // The entry point for following an incident in a browser. It is large, so a page loads it after it has been shown.
 
-export { maskForms } from '../../mask/secrets.ts';
-export { isQuestion } from '../../model/question.ts';
 export { findJudgedLines } from '../../judge/judged-lines.ts';
+export { maskForms } from '../../mask/secrets.ts';
 export { type DecisionRow, describeWhen } from '../../model/decision.ts';
 export { fillVariables } from '../../model/instruction.ts';
 export { allSteps, findHeading, stepsBelow } from '../../model/outline.ts';
+export { isQuestion } from '../../model/question.ts';
 export { classOf } from '../../model/step-class.ts';
 export { targetOf } from '../../plan/library.ts';
 export type { PlacedStep, Position } from '../../plan/walk/position.ts';

@@ -11,7 +11,8 @@ import { readAction } from './row-action.ts';
 
 type Lines = Extract<DecisionRow['when'], { kind: 'lines' }>['lines'];
 
-const ifHeader = /^if (?:(?:it|the (?:output|command)) (?:reports|prints|shows|says|contains)|the answer is)$/i;
+const ifHeader =
+  /^if (?:(?:it|the (?:output|command)) (?:reports|prints|shows|says|contains)|the answer is)$/i;
 
 const conditionHeader = /^(?:if|when)\b|\b(?:output|result|answer|prints|reports|shows|says)\b/i;
 const actionHeader = /^(?:then|action|next|do|go to|what to do|remedy|fix)\b/i;

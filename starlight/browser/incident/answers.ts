@@ -54,7 +54,9 @@ export function startAnswers(view: StepView): void {
     if (view.isNext && !wasNext) openFolds(group);
     wasNext = view.isNext;
     const isRepeated = view.has(view.replay.cursor.position) && findRepetition(view.replay);
-    hint.textContent = isAsked ? t('answer.choose') : t(isRepeated ? 'answer.again' : 'answer.hint');
+    hint.textContent = isAsked
+      ? t('answer.choose')
+      : t(isRepeated ? 'answer.again' : 'answer.hint');
   });
 }
 

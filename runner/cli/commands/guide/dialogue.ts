@@ -104,7 +104,7 @@ export class Dialogue {
       { key: 's', what: 'go on' },
       { key: 'v', what: 'variable' },
       { key: 'o', what: 'output' },
-      ...(troubleshooting.length > 0 ? [{ key: 't', what: 'troubleshooting' }] : []),
+      ...(troubleshooting.length > 0 ? [{ key: 't', what: 'hints' }] : []),
       { key: 'q', what: 'quit' },
     ];
     return await this.#prompts.untilLeaving<AfterFailure>({ kind: 'quit' }, async () => {

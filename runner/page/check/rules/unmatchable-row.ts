@@ -1,7 +1,7 @@
-import { isQuestion } from '../../../model/question.ts';
 import { type DecisionRow, describeWhen } from '../../../model/decision.ts';
 import type { Placeholder } from '../../../model/expectation.ts';
 import { allSteps } from '../../../model/outline.ts';
+import { isQuestion } from '../../../model/question.ts';
 import type { Step } from '../../../model/runbook.ts';
 import type { CheckedPage, Violation } from '../rule.ts';
 
@@ -20,11 +20,7 @@ export function* unmatchableRow({ runbook }: CheckedPage): Iterable<Violation> {
   }
 }
 
-function whyNever(
-  row: DecisionRow,
-  above: readonly DecisionRow[],
-  step: Step,
-): string | undefined {
+function whyNever(row: DecisionRow, above: readonly DecisionRow[], step: Step): string | undefined {
   const { when } = row;
   if (when.kind === 'same' && !step.decision?.rows.some(({ action }) => action === 'remedy'))
     return 'no row leads to a remedy';

@@ -56,7 +56,7 @@ describe('an answer', () => {
     await screen.waitFor(prompt);
     screen.answer('yes');
     await screen.waitFor(
-      'Unexpected answer `yes`, expected Enter, `s`, `k`, `v` or `q`; nothing was run.',
+      'Unexpected answer `yes`, expected Enter, `s`, `k`, `v`, `a` or `q`; nothing was run.',
     );
     await screen.waitFor(prompt);
     screen.answer('k');
@@ -94,7 +94,7 @@ describe('an answer', () => {
     screen.answer('node-7');
     await screen.waitFor(prompt);
     screen.answer('wipe-disk');
-    await screen.waitFor('t troubleshooting');
+    await screen.waitFor('t hints');
     screen.answer('o');
     await screen.waitFor('Output of wipe-disk\nstandard output: nothing\nstandard error: nothing');
     await screen.waitFor(prompt);

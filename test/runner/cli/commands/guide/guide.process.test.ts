@@ -84,7 +84,7 @@ describe('a whole guided run', () => {
       ──────────  ───────────────────────────────────  ──────────────────────────
       Still full  A process keeps a deleted file open  Restart it; see \`lsof +L1\`
 
-      r retry · s go on · v variable · o output · t troubleshooting · a note · q quit ›"
+      r retry · s go on · v variable · o output · t hints · a note · q quit ›"
     `);
     screen.answer('s');
     await screen.waitFor('Reason (press');
