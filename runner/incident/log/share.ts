@@ -48,7 +48,6 @@ export function omitSecrets(incident: Incident): Incident {
     maskForms(secrets.reduce((rest, secret) => rest.replaceAll(secret, secretMarker), text));
   const shared = entries.map((entry): Entry => {
     if (entry.kind === 'value') return isOpen(entry.value) ? entry : { ...entry, value: '' };
-    if (entry.kind === 'note') return { ...entry, text: mask(entry.text) };
     if (entry.kind !== 'copy' && entry.kind !== 'result') return entry;
     // A command has its values in quotes. Without it, the log shows the command that the page has.
     const command = secrets.length === 0 ? entry.command : undefined;
@@ -61,7 +60,10 @@ export function omitSecrets(incident: Incident): Incident {
       output: output && mask(output),
     };
   });
-  return { ...incident, labels: pickOpen(labels), values: pickOpen(values), entries: shared };
+  const masked = shared.map((entry) =>
+    entry.kind === 'note' ? { ...entry, text: mask(entry.text) } : entry,
+  );
+  return { ...incident, labels: pickOpen(labels), values: pickOpen(values), entries: masked };
 }
 
 function readValues(entry: Entry): Values {

@@ -51,7 +51,7 @@ test('the status page begins with the pages that need work, and says what is wro
     'failed',
     'could not judge',
     'outdated',
-    ...Array(4).fill('never run'),
+    ...Array(5).fill('never run'),
     'passed',
   ]);
   await expect(rows.nth(2)).toContainText(/changes to its steps.*\d+ \w+ \d{4}/s);
