@@ -111,6 +111,7 @@ export const diagnosticCodes: Readonly<Record<string, DiagnosticKind>> = diagnos
 export { maskRunbookReport } from './mask/mask-report.ts';
 export { createMasker } from './mask/plan-masker.ts';
 export { describeChanges } from './model/describe-changes.ts';
+export { isOnlyToRead } from './model/only-to-read.ts';
 export { allSteps } from './model/outline.ts';
 export { guides } from './system/guides.ts';
 export { createOutputFolder } from './system/state-folder.ts';

@@ -3,9 +3,6 @@ import type { Runbook } from './runbook.ts';
 
 export const importedTag = 'imported';
 
-/** What `import` writes in the place of a rollback that it cannot know. */
-export const unwrittenRollback = 'Describe here how to undo the changes.';
-
 export function isImported({ runbook }: Runbook): boolean {
   return runbook?.tags.includes(importedTag) === true;
 }

@@ -12,7 +12,7 @@ export interface Parameter {
   readonly pattern?: string;
   /** The allowed values. Default: none, any value. */
   readonly choices?: readonly string[];
-  /** For documentation only; never used in a run. */
+  /** For documentation only; never used in a run. Empty if the page gives none. */
   readonly example: string;
   /** Used if there is no other value. Default: none, so a run without a value is refused. */
   readonly default?: string;

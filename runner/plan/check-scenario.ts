@@ -3,7 +3,8 @@
 import type { Diagnostic } from '../model/diagnostic.ts';
 import { listVariables } from '../model/instruction.ts';
 import { allSteps, findHeading, includeUndos, stepsBelow } from '../model/outline.ts';
-import type { Runbook, Step } from '../model/runbook.ts';
+import type { Parameter } from '../model/parameter.ts';
+import type { Runbook, ScenarioFacts, Step } from '../model/runbook.ts';
 import {
   alertVariable,
   beforeEach,
@@ -24,13 +25,31 @@ export interface ScenarioFiles {
   readonly fixture?: Runbook;
 }
 
+/** Returns the scenario's keys, in which each parameter that has no other value takes the variable that the fixture exports. */
+export function addExportedParameters(
+  facts: ScenarioFacts,
+  page: Runbook,
+  fixture: Runbook | undefined,
+): ScenarioFacts {
+  const exported = listUnfilled(facts, page)
+    .filter(({ name }) => fixture?.fixture?.exports?.includes(name))
+    .map(({ name }) => [name, `$${name}`]);
+  return { ...facts, parameters: { ...facts.parameters, ...Object.fromEntries(exported) } };
+}
+
+function listUnfilled({ parameters, labels }: ScenarioFacts, page: Runbook): readonly Parameter[] {
+  return (page.runbook?.parameters ?? [])
+    .filter((each) => each.default === undefined && parameters[each.name] === undefined)
+    .filter(({ label }) => label === undefined || !(label in labels));
+}
+
 /** What the scenario hands over must be what the page asks for. `key`: where the mistake is, below `scenario:`. */
 export function checkHandOver(
   page: Runbook,
   { scenario, fixture }: ScenarioFiles,
 ): readonly { readonly key: string; readonly message: string }[] {
-  const frontMatter = scenario.scenario;
-  if (frontMatter === undefined) return [];
+  if (scenario.scenario === undefined) return [];
+  const frontMatter = addExportedParameters(scenario.scenario, page, fixture);
   const declared = page.runbook?.parameters ?? [];
   const refuse = (key: string, message: string) => ({ key, message });
   const causing = [
@@ -60,17 +79,13 @@ export function checkHandOver(
       ),
     ...checkSection(page, frontMatter.section).map((message) => refuse('section', message)),
     ...checkAsked(scenario, set).map((message) => refuse('asked', message)),
-    ...declared
-      .filter((each) => each.default === undefined)
-      .filter(({ name }) => frontMatter.parameters[name] === undefined)
-      .filter(({ label }) => label === undefined || !(label in frontMatter.labels))
-      .map(({ name, label }) => {
-        const how = label && frontMatter.alert ? `the label \`${label}\`` : 'it in `parameters`';
-        return refuse(
-          key,
-          `Unexpected scenario without a value for \`${name}\` of \`${page.file}\`, expected ${how}`,
-        );
-      }),
+    ...listUnfilled(frontMatter, page).map(({ name, label }) => {
+      const how = label && frontMatter.alert ? `the label \`${label}\`` : 'it in `parameters`';
+      return refuse(
+        key,
+        `Unexpected scenario without a value for \`${name}\` of \`${page.file}\`, expected ${how}`,
+      );
+    }),
   ];
 }
 

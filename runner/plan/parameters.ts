@@ -117,7 +117,7 @@ function missing(parameter: Parameter, file: string): PlanProblem {
   return {
     parameter: name,
     message: `\`${file}\` needs a value for \`${name}\``,
-    hint: `set it with \`--param ${name}=${parameter.example}\`${fromAlert}; ${whatItIs(parameter)}`,
+    hint: `set it with \`--param ${name}=${parameter.example || 'VALUE'}\`${fromAlert}; ${whatItIs(parameter)}`,
   };
 }
 

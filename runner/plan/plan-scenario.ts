@@ -4,7 +4,7 @@ import { allSteps, findHeading, stepsBelow } from '../model/outline.ts';
 import type { Plan, PlannedPhase } from '../model/plan.ts';
 import type { Runbook } from '../model/runbook.ts';
 import { afterCause, beforeEach, scenarioSteps } from '../model/scenario.ts';
-import type { ScenarioFiles } from './check-scenario.ts';
+import { addExportedParameters, type ScenarioFiles } from './check-scenario.ts';
 import { type PlanOptions, planRun } from './plan-run.ts';
 import { secretNames } from './secrets.ts';
 import { withSeed } from './seed.ts';
@@ -14,8 +14,9 @@ export function planScenario(
   { scenario, fixture }: ScenarioFiles,
   options: PlanOptions = {},
 ): Plan {
-  const facts = scenario.scenario;
-  if (facts === undefined) throw new Error(`Cannot plan \`${scenario.file}\` as a scenario`);
+  if (scenario.scenario === undefined)
+    throw new Error(`Cannot plan \`${scenario.file}\` as a scenario`);
+  const facts = addExportedParameters(scenario.scenario, page, fixture);
   const {
     isLive: _,
     leftOut: __,

@@ -8,6 +8,7 @@ import {
   allSteps,
   compareTranslation,
   findOriginal,
+  isOnlyToRead,
   parseRunbook,
   type Runbook,
   readAlertRules,
@@ -43,6 +44,11 @@ export function readPage(file: string) {
   };
   pages.set(file, page);
   return page;
+}
+
+/** Whether the page has no commands on purpose, and therefore no tests. `file` is relative to the project. */
+export function lacksSteps(file: string): boolean {
+  return isOnlyToRead(readPage(file).runbook);
 }
 
 /** A translation has the tests of its original, unless its steps differ. `tested` is the file that was tested. */

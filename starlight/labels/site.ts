@@ -75,6 +75,8 @@ export const siteLabels = {
   'status.result': 'Last run',
   'status.commit': 'commit {{commit}}',
   'status.release': 'runner {{release}}',
+  'status.withoutSteps': 'Pages without steps',
+  'status.withoutStepsHelp': 'These pages have nothing to test, so only a review keeps them right.',
   'status.reviews': 'Reviews',
   'status.reviewsDue':
     'Each runbook should be reviewed every {{days}} days. On {{day}}, these were overdue.',

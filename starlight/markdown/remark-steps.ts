@@ -53,12 +53,12 @@ export function remarkSteps({ escalation, clients }: StepOptions = {}) {
       if (parent === undefined || index === undefined) return;
       const change = undone.get(findLine(node));
       if (change?.undo) {
-        const expectations = expectationsBelow(parent, index, change.undo, page.linesBefore);
+        const own = takeExpectations(parent, index, change.undo, page.linesBefore);
         const group = toGroup(
-          { steps: [change.undo], node, expectations, captures: [], page: page.runbook },
+          { steps: [change.undo], node, ...own, captures: [], page: page.runbook },
           t,
         );
-        parent.children.splice(index, 1 + expectations.length, foldUndo(change, group, t));
+        parent.children.splice(index, 1, foldUndo(change, group, t));
         return [SKIP, index + 1];
       }
       const [first, ...others] = takeSteps(node, left, page.linesBefore);
@@ -69,14 +69,14 @@ export function remarkSteps({ escalation, clients }: StepOptions = {}) {
       const listLater = ({ undo }: Step) => (undo === undefined ? below : [undo, ...below]);
       const captures = steps.flatMap((step) => valuesToKeep(step, listLater(step)));
       const rowCaptures = steps.flatMap((step) => rowValuesToKeep(step, listLater(step)));
-      const expectations = expectationsBelow(parent, index, first, page.linesBefore);
+      const own = takeExpectations(parent, index, first, page.linesBefore);
       const warning = first.warning === undefined ? undefined : parent.children[index - 1];
       const start = warning === undefined ? index : index - 1;
       const group = toGroup(
-        { steps, node, expectations, captures, rowCaptures, warning, page: page.runbook },
+        { steps, node, ...own, captures, rowCaptures, warning, page: page.runbook },
         t,
       );
-      parent.children.splice(start, index - start + 1 + expectations.length, group);
+      parent.children.splice(start, index - start + 1, group);
       return [SKIP, start + 1];
     });
     const lost = [...left].map(([line, { id }]) => `\`${id}\` of line ${line}`);
@@ -134,20 +134,25 @@ function takeSteps(node: Code, left: Map<number, Step>, linesBefore: number): re
   return steps;
 }
 
-/** The fences directly below a step that the runner has parsed as its expectations. */
-function expectationsBelow(
+/** Removes the fences that the runner has parsed as a step's expectations, with the paragraphs above them, and returns both. */
+function takeExpectations(
   parent: Parent,
   index: number,
   step: Step,
   linesBefore: number,
-): StepBlock['expectations'] {
-  const found: StepBlock['expectations'][number][] = [];
-  for (const node of parent.children.slice(index + 1)) {
+): Pick<StepBlock, 'expectations' | 'paragraphs'> {
+  const below = parent.children.slice(index + 1);
+  const expectations: StepBlock['expectations'][number][] = [];
+  let taken = 0;
+  for (const [offset, node] of below.entries()) {
+    if (node.type === 'paragraph') continue;
     if (node.type !== 'code') break;
     const line = (node.position?.start.line ?? 0) + linesBefore;
     const of = step.expectations.find(({ span }) => span.line === line);
     if (of === undefined || !('stream' in of)) break;
-    found.push({ node, of });
+    expectations.push({ node, of });
+    taken = offset + 1;
   }
-  return found;
+  const removed = parent.children.splice(index + 1, taken);
+  return { expectations, paragraphs: removed.filter(({ type }) => type === 'paragraph') };
 }

@@ -18,6 +18,8 @@ export interface StepBlock {
   readonly steps: readonly [Step, ...Step[]];
   readonly node: Code;
   readonly expectations: readonly { readonly node: Code; readonly of: BlockExpectation }[];
+  /** The text between the command and its expectations, such as *You should see:*. */
+  readonly paragraphs: readonly RootContent[];
   /** Values in the expected output that readers need later. */
   readonly captures: readonly string[];
   /** Those in the rows of its table. Absent: none. */
@@ -29,7 +31,7 @@ export interface StepBlock {
 
 /** The anchor of a step is `step-<id>`. For a transcript, the details contain the anchors of the other steps. */
 export function toGroup(
-  { steps, node, expectations, captures, rowCaptures = [], warning, page }: StepBlock,
+  { steps, node, expectations, paragraphs, captures, rowCaptures = [], warning, page }: StepBlock,
   t: StepText,
 ): RootContent {
   const [first] = steps;
@@ -61,7 +63,9 @@ export function toGroup(
   return container('runbookStep', properties, [
     html(stepHeader(steps, t)),
     ...(warning === undefined ? [] : [warning]),
-    { ...node, meta: toFenceMeta(command) },
+    // The highlighter knows `bash`, but not `Bash`.
+    { ...node, lang: node.lang?.toLowerCase(), meta: toFenceMeta(command) },
+    ...paragraphs,
     ...(isTranscript ? [] : [html(outputSlot(stepId))]),
     ...(captures.length === 0 ? [] : [html(keepNote('step.keep', captures, t))]),
     ...(rowCaptures.length === 0 ? [] : [html(keepNote('step.keepRow', rowCaptures, t))]),

@@ -22,8 +22,8 @@ export async function askForParameter(
   { terminal, look }: Asking,
 ): Promise<string> {
   const { name, description, example, choices, type } = parameter;
-  const among = choices === undefined ? `such as \`${example}\`` : `one of ${choices.join(', ')}`;
-  const text = `${name}: ${description} (${among})`;
+  const among = choices ? `one of ${choices.join(', ')}` : example && `such as \`${example}\``;
+  const text = `${name}: ${description}${among && ` (${among})`}`;
   await terminal.print(`${wrapped(text, look)}\n`);
   const isHidden = type === 'secret' || namesSecret(name);
   return await askUntilFits(`${name} › `, isHidden, { terminal, look }, (value) =>

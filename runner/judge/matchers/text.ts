@@ -159,12 +159,32 @@ function explain(
           endColumn: (expected?.source.length ?? 0) + 1,
         }
       : expectation.span;
-  const message = found.reason ?? say(run, expected, line, actual.length);
+  // A line with a fixed place is quoted anyway.
+  const searched = run.isAnchored || run.isLast ? [] : actual.slice(from);
+  const message =
+    found.reason ??
+    (expected && explainIndentation(expected, searched, variables)) ??
+    say(run, expected, line, actual.length);
   const skipped: DiffLine[] =
     from > 0 ? [{ kind: 'note', text: `the first ${from} lines match` }] : [];
   const window = run.isAnchored ? actual : actual.slice(from);
   const diff = [...skipped, ...diffLines(run.lines, window, variables, !run.isLast)];
   return { expectation: 'text', span, message, diff };
+}
+
+/** Returns undefined unless a line would match if it were indented as the sample is, and none matches as it is. */
+function explainIndentation(
+  expected: PiecesLine,
+  lines: readonly string[],
+  variables: Variables,
+): string | undefined {
+  const matches = (line: string) => matchLine(expected, line, variables).kind !== 'mismatch';
+  if (isEmptyLine(expected) || lines.some(matches)) return undefined;
+  const findIndentation = (text: string) => text.slice(0, text.length - text.trimStart().length);
+  const wanted = findIndentation(expected.source);
+  const line = lines.find((each) => matches(wanted + each.trimStart()));
+  if (line === undefined) return undefined;
+  return `Unexpected indentation of \`${escapeControls(line.trim())}\`: it begins in column ${findIndentation(line).length + 1} of the output, but in column ${wanted.length + 1} of the sample`;
 }
 
 function say(

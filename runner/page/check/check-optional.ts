@@ -12,7 +12,7 @@ import { placeComments, type ShellCheckComments } from './rules/shellcheck.ts';
 import { findUnsetVariables } from './rules/unset-variable.ts';
 import { findMissingKeys, findOverdueReview } from './rules/upkeep.ts';
 import { applyOwnSilences } from './silences.ts';
-import { toDiagnostics } from './to-diagnostics.ts';
+import { chooseSeverities, toDiagnostics } from './to-diagnostics.ts';
 
 export interface OptionalSettings {
   readonly rules?: Readonly<Record<string, Severity | 'off'>>;
@@ -60,5 +60,5 @@ export function checkOptional(
     ...applyOwnSilences(missing, lines, 'check/required-key'),
     ...applyOwnSilences(overdue, lines, 'check/review-overdue'),
   );
-  return toDiagnostics(findings, runbook.file, settings.rules ?? {});
+  return toDiagnostics(findings, runbook.file, chooseSeverities(runbook, settings.rules));
 }

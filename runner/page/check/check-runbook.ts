@@ -1,7 +1,6 @@
 // Lints a parsed page. The rules are in `rules/`.
 import { type Clients, withClients } from '../../model/clients.ts';
 import type { Diagnostic, Severity } from '../../model/diagnostic.ts';
-import { isImported } from '../../model/imported.ts';
 import { includeUndos } from '../../model/outline.ts';
 import type { Runbook } from '../../model/runbook.ts';
 import { tracePage } from './changes/recognise.ts';
@@ -22,6 +21,7 @@ import { misplacedTeardown } from './rules/misplaced-teardown.ts';
 import { misplacedUnchecked } from './rules/misplaced-unchecked.ts';
 import { noStep } from './rules/no-step.ts';
 import { onlyExitCode } from './rules/only-exit-code.ts';
+import { onlyInRollback } from './rules/only-in-rollback.ts';
 import { prompt } from './rules/prompt.ts';
 import { repeatedChange } from './rules/repeated-change.ts';
 import { scenario } from './rules/scenario.ts';
@@ -48,7 +48,7 @@ import { wait } from './rules/wait.ts';
 import { readCommands } from './shell/commands.ts';
 import { applySilences } from './silences.ts';
 import type { Template } from './template.ts';
-import { toDiagnostics } from './to-diagnostics.ts';
+import { chooseSeverities, toDiagnostics } from './to-diagnostics.ts';
 
 const rules: readonly Rule[] = [
   sections,
@@ -62,6 +62,7 @@ const rules: readonly Rule[] = [
   onlyExitCode,
   unverifiedChange,
   unseenChange,
+  onlyInRollback,
   fixture,
   auditSteps,
   scenario,
@@ -94,12 +95,6 @@ const rules: readonly Rule[] = [
   unwrittenRollback,
 ];
 
-/** An imported page that ran with `risk=unknown` must still run when its steps state their true risks. */
-const importedSeverities = {
-  'check/unverified-change': 'warning',
-  'check/hidden-sql-error': 'warning',
-} as const;
-
 export interface CheckOptions {
   /** Default: no section is required. */
   readonly template?: Template;
@@ -126,8 +121,7 @@ export function checkRunbook(
   const page = { runbook, lines, template, scripts, traces, ...(alerts && { alerts }) };
   const findings = rules.flatMap((rule) => [...rule(page)]);
   const left = applySilences(findings, lines, (code) => Object.hasOwn(checkCodes, code));
-  const severities = isImported(runbook) ? { ...importedSeverities, ...chosen } : chosen;
-  return toDiagnostics(left, runbook.file, severities);
+  return toDiagnostics(left, runbook.file, chooseSeverities(runbook, chosen));
 }
 
 function scriptsOf({ sections }: Runbook): readonly Script[] {

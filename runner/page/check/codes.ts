@@ -77,8 +77,9 @@ export const checkCodes = {
   },
   'check/no-step': {
     severity: 'error',
-    meaning: 'A runbook has no step that runs.',
-    fix: 'Add a step, or remove the `runbook:` key: a page without steps is a reference page.',
+    meaning:
+      'A runbook has no step that runs. Only a page with an `owner`, a `reviewed` or the tag `imported`, and without a fixture, needs none.',
+    fix: 'Add a step. If the page only explains, give it an `owner`, or remove the `runbook:` key.',
   },
   'check/only-exit-code': {
     severity: 'warning',
@@ -88,8 +89,15 @@ export const checkCodes = {
   'check/unverified-change': {
     severity: 'error',
     meaning:
-      'A step changes something, but no later step checks the result. On a page with the tag `imported`, this is only a warning.',
+      'A step changes something, but no later step checks the result. In a live run, and on a page with the tag `imported`, this is only a warning.',
     fix: 'Below the step, add a read-only step with an `expect` block that shows the result. In a section Verification, a test write with such a block counts too.',
+  },
+  'check/only-in-rollback': {
+    severity: 'warning',
+    isOverlooked: true,
+    meaning:
+      'The only change of a page stands below *Rollback*. That section takes back the other steps, so a live run leaves it out, and so does a scenario.',
+    fix: 'If the change is what the page is for, give its section another heading, such as `## Roll back the release`.',
   },
   'check/unseen-change': {
     severity: 'warning',
@@ -243,7 +251,8 @@ export const checkCodes = {
   },
   'check/unwritten-rollback': {
     severity: 'warning',
-    meaning: 'The `rollback` of a page is still the placeholder that `import` has written.',
+    meaning:
+      'The `rollback` of a page is still the placeholder that `import` of release 0.4 has written.',
     fix: 'Say in one sentence how to undo the changes, or that there is nothing to undo.',
   },
   'check/repeated-change': {
@@ -381,8 +390,14 @@ export const checkCodes = {
   'check/dead-link': {
     severity: 'error',
     meaning:
-      'A link leads to a page, a file or an anchor that the site does not have. This never stops a run.',
+      'A link leads to a page, a file or an anchor that the site does not have. This never stops a run. On a page with the tag `imported`, it is only a warning.',
     fix: 'Correct the link. If something other than a page creates the address, add it to `site.routes` in the config. Links with a base need `site.base`, and those to untranslated pages `site.locales`.',
+  },
+  'check/broken-image': {
+    severity: 'error',
+    meaning:
+      'An image beside the page is missing, or Astro cannot read its size, so the site would not build. This never stops a run.',
+    fix: 'Correct the address, or export the image again. Astro leaves a file in `public/` alone, so you can also move it there, and begin its address with `/`.',
   },
   'check/route-clash': {
     severity: 'error',

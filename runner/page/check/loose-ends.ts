@@ -7,7 +7,7 @@ import type { Violation } from './rule.ts';
 import { readCommands } from './shell/commands.ts';
 
 /** These programs are known besides those that the page calls. Words that also begin sentences are left out. */
-const commonProgram = new RegExp(
+export const commonProgram = new RegExp(
   `^(?:sudo|ssh|scp|rsync|curl|wget|cd|ls|cat|grep|tail|df|du|ps|ss|dig|rm|mv|cp|chmod|chown|mkdir|tar|openssl|journalctl|psql|mysql|${verbTools.map(({ names }) => names).join('|')})$`,
 );
 

@@ -43,8 +43,13 @@ export interface TableRow {
 
 export type PageBlock =
   | Heading
-  /** `above` is the fence directly before this one in the same container. */
-  | { readonly kind: 'fence'; readonly fence: Fence; readonly above?: Fence }
+  /** `above` is the last fence before this one in the same container, if at most paragraphs are between them. */
+  | {
+      readonly kind: 'fence';
+      readonly fence: Fence;
+      readonly above?: Fence;
+      readonly isBelowText: boolean;
+    }
   | Table
   | TabBlock
   /** `<!-- each=… -->`. `headingLine`: that of the heading directly before it. */
@@ -63,17 +68,23 @@ export function listBlocks(root: Root, lines: readonly string[]): readonly PageB
     let above: Fence | undefined;
     for (const [index, block] of parent.children.entries()) {
       const fence = block.type === 'code' ? readFence(block, lines) : undefined;
-      if (fence !== undefined) found.push({ kind: 'fence', fence, ...(above && { above }) });
+      const isBelowText = parent.children[index - 1]?.type === 'paragraph';
+      if (fence !== undefined)
+        found.push({ kind: 'fence', fence, ...(above && { above }), isBelowText });
       if (block.type === 'heading' && parent.type === 'root') found.push(readHeading(block, lines));
       else if (block.type === 'table')
-        found.push({ ...readTable(block, lines), above, definitions });
+        found.push({
+          ...readTable(block, lines),
+          above: isBelowText ? undefined : above,
+          definitions,
+        });
       else if (block.type === 'definition')
         definitions.set(block.identifier, definitions.get(block.identifier) ?? block.url);
       else if (block.type === 'html')
         found.push(...readComment(block, parent.children[index - 1], lines));
       else if ('children' in block && block.type !== 'paragraph' && block.type !== 'heading')
         visit(block);
-      above = fence;
+      if (block.type !== 'paragraph') above = fence;
     }
   };
   visit(root);

@@ -70,7 +70,7 @@ export const parseCodes = {
   ),
   'parse/shell-language': error(
     'A code block looks like a shell block, but would be skipped silently.',
-    'Write `bash` or `sh` if the block should run, or `text` if it is only for reading.',
+    'Write `bash`, `sh` or `shell` if the block should run, or `text` if it is only for reading.',
   ),
   'parse/hidden-block': error(
     'A code block looks like a step or an expectation, but Markdown does not recognize it: it is inside HTML, indented too far, or written in the syntax of a site generator.',
@@ -133,8 +133,8 @@ export const parseCodes = {
     'Start the block with a command after `$ `, and put output below its command.',
   ),
   'parse/expectation-without-step': error(
-    'An `expect` block is not directly below a step, so nothing would be compared with it.',
-    'Put the block directly below its step, with nothing but empty lines and other `expect` blocks between them.',
+    'An `expect` block is not below a step, so nothing would be compared with it.',
+    'Put the block below its step, with nothing but paragraphs and other `expect` blocks between them.',
   ),
   'parse/expectation-does-not-run': error(
     'An `expect` block is on a page that is neither a runbook nor a fixture.',
@@ -190,7 +190,7 @@ export const parseCodes = {
   ),
   'parse/decision-row': error(
     'A row of a decision has a condition or an action that a run cannot follow.',
-    'In the first column, write output in backticks, `nothing`, `no answer`, `still the same` or `anything else`. In the last, write one link, `Continue`, `Return`, `Undo` or `Stop`.',
+    'In the first column, write output in backticks, `nothing`, `no answer`, `still the same` or `anything else`. In the last, write one link, `Continue`, `Return`, `Undo`, `Stop`, or whom to ask.',
   ),
   'parse/decision-place': error(
     'A decision is below a step that cannot have one.',

@@ -13,6 +13,10 @@ type Lines = Extract<DecisionRow['when'], { kind: 'lines' }>['lines'];
 
 const ifHeader = /^if (?:it|the (?:output|command)) (?:reports|prints|shows|says|contains)$/i;
 
+/** Matches the other plain ways to say it, such as `If you see` and `When it returns`. */
+const seenHeader =
+  /^(?:if|when) (?:you (?:see|get)|(?:it|the (?:output|command|result)) (?:reports|prints|shows|says|contains|returns|is))[:…]?$/i;
+
 const conditionHeader = /^(?:if|when)\b|\b(?:output|result|answer|prints|reports|shows|says)\b/i;
 const actionHeader = /^(?:then|action|next|do|go to|what to do|remedy|fix)\b/i;
 const bareAction = /^\P{L}*(stop|escalate|continue)(?:$|\s*[:.,;!]| (?:with|here|and)\b)/iu;
@@ -22,25 +26,38 @@ export type Distance = 'adjacent' | 'near' | 'far';
 
 /** `lookalike`: a reader would follow it as a decision, but its header is another one. */
 export function classifyTable(
-  { rows }: Table,
+  table: Table,
   distance: Distance,
 ): 'decision' | 'lookalike' | 'plain' {
-  const texts = rows.map(({ contents }) => contents.map(joinText));
-  const [first = '', ...others] = texts[0] ?? [];
-  const last = others.at(-1) ?? '';
+  const [first, last] = readHeader(table);
   if (ifHeader.test(first) && /^then$/i.test(last)) return 'decision';
+  // Tables that only explain have the other headers too, so their rows must show that they decide.
+  if (!readsAsDecision(table, distance)) return 'plain';
+  return seenHeader.test(first) && actionHeader.test(last) ? 'decision' : 'lookalike';
+}
+
+/** Returns the titles of the first and the last column. */
+function readHeader({ rows: [header] }: Table): readonly [string, string] {
+  const [first = '', ...others] = header?.contents.map(joinText) ?? [];
+  return [first, others.at(-1) ?? ''];
+}
+
+function readsAsDecision(table: Table, distance: Distance): boolean {
+  const { rows } = table;
+  const [first, last] = readHeader(table);
+  const texts = rows.map(({ contents }) => contents.map(joinText));
   const words = new Set(
     texts.flatMap((cells) =>
       cells.slice(1).flatMap((cell) => bareAction.exec(cell)?.[1]?.toLowerCase() ?? []),
     ),
   );
-  if (words.has('continue') && words.size > 1) return 'lookalike';
-  if (distance === 'far') return 'plain';
+  if (words.has('continue') && words.size > 1) return true;
+  if (distance === 'far') return false;
   const isConditional = conditionHeader.test(first) || actionHeader.test(last);
   const outputs = rows.filter(({ cells }) => cells[0]?.includes('`'));
-  if (words.size > 0 && (isConditional || outputs.length > 0)) return 'lookalike';
+  if (words.size > 0 && (isConditional || outputs.length > 0)) return true;
   const leads = outputs.some(({ cells }) => /\]\((?!\w+:)/.test(cells.at(-1) ?? ''));
-  return leads && isConditional && distance === 'adjacent' ? 'lookalike' : 'plain';
+  return leads && isConditional && distance === 'adjacent';
 }
 
 function joinText(nodes: readonly PhrasingContent[]): string {

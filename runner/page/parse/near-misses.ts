@@ -25,7 +25,7 @@ export function reportUnreadWord(fence: Fence, report: Report): void {
       'parse/near-miss',
       fenceLine(fence),
       'This looks like an undo, but it would never run',
-      'write `bash undo`, `sql undo`, `python run undo` or `text undo by=hand`',
+      'write `undo` behind the language of a step, as in `bash undo`, or `text undo by=hand`',
     );
 }
 

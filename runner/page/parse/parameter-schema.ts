@@ -38,7 +38,7 @@ const parameterSchema = z.strictObject(
       .array(value, { error: 'expected a list of values' })
       .min(1, { error: 'expected at least one value' })
       .optional(),
-    /** For documentation only; never used in a run. Default: the default. */
+    /** For documentation only; never used in a run. Default: the default, or none. */
     example: value.optional(),
     /** Used if there is no other value. Default: none, so a run without a value is refused. */
     default: value.optional(),
@@ -52,7 +52,7 @@ const parameterSchema = z.strictObject(
   },
   {
     error: ({ code }) =>
-      code === 'invalid_type' ? 'expected `description` and `example` at least' : undefined,
+      code === 'invalid_type' ? 'expected a `description` at least' : undefined,
   },
 );
 
@@ -63,7 +63,7 @@ export const parameterKeys: readonly string[] = Object.keys(parameterSchema.shap
 /** By shell variable, the description of its value. Unknown keys are errors. */
 export const parametersSchema = z
   .record(z.string(), parameterSchema, {
-    error: 'expected names of shell variables, each with `description` and `example`',
+    error: 'expected names of shell variables, each with a `description`',
   })
   .superRefine((parameters, context) => {
     for (const [name, declared] of Object.entries(parameters)) {
@@ -95,8 +95,9 @@ function* valueProblems(
   }
   const whole = { ...form, ...(choices && { choices }) };
   const { example } = declared;
-  if (example === undefined && declared.default === undefined)
-    yield [[], 'expected an `example` or a `default`'];
+  // A reader cannot tell from a regular expression what to type.
+  if (pattern !== undefined && type !== 'secret' && (example ?? declared.default) === undefined)
+    yield [[], 'expected an `example` or a `default` that fits the `pattern`'];
   const wanted = example === undefined ? undefined : wantedInstead(whole, example);
   if (wanted !== undefined) yield [['example'], `expected ${wanted}`];
   const instead = judgeDefault(declared.default, whole);

@@ -31,7 +31,7 @@ export function attachDecision(
       : 'Unexpected header of a decision, expected `If it reports` and `Then`: no run would follow it',
     kind === 'decision'
       ? 'no heading, code block or other decision may come between them; a `console` transcript cannot have a decision'
-      : 'if the table is only an illustration, give it its own heading, and do not write `Continue` in it',
+      : 'write `| If it reports | Then |`; if the table is only an illustration, give it its own heading, and do not write `Continue` in it',
   );
 }
 

@@ -15,12 +15,16 @@ export interface SharedCopy extends Reference {
 }
 
 export function readReferences(root: Root) {
-  const links: Reference[] = [];
+  const links: (Reference & { readonly isImage: boolean })[] = [];
+  const imageLabels = new Set<string>();
+  visit(root, 'imageReference', ({ identifier }) => void imageLabels.add(identifier));
   const copies: SharedCopy[] = [];
   const htmlAnchors: string[] = [];
   visit(root, (node) => {
     const isFootnote = node.type === 'definition' && node.identifier.startsWith('^');
-    if ('url' in node && !isFootnote) links.push({ target: node.url, span: spanOf(node) });
+    const isImage =
+      node.type === 'image' || (node.type === 'definition' && imageLabels.has(node.identifier));
+    if ('url' in node && !isFootnote) links.push({ target: node.url, span: spanOf(node), isImage });
     if (node.type !== 'html') return;
     for (const [, id = ''] of node.value.matchAll(/\s(?:id|name)=["']([^"']+)/g))
       htmlAnchors.push(id);

@@ -22,14 +22,14 @@ export function readAction(
   const undoes = undoPrefix.test(whole);
   const words = undoes ? whole.replace(undoPrefix, '') || 'return' : whole;
   const link = urls[0] === undefined ? undefined : readLink(urls[0]);
-  const action = findKeyword(words) ?? classifyLink(link);
+  const action = findKeyword(words) ?? (handsOver(words, link) ? 'stop' : classifyLink(link));
   const hint = 'link to the section with the steps, as in `[Free disk space](#free-disk-space)`';
   if (urls.length > 1)
     return { message: 'Unexpected second link in the action of a row, expected one', hint };
   if (link === undefined && action === 'remedy')
     return {
       message: `Unexpected action \`${title}\`, expected a link, \`Continue\`, \`Return\` or \`Stop\``,
-      hint,
+      hint: `to leave this to a person, write \`Stop: ${title}\`; otherwise ${hint}`,
     };
   if (
     isAmbiguous(words, action, link) ||
@@ -68,6 +68,17 @@ function findKeyword(words: string): Action | undefined {
   if (/^(?:stop|escalate)\b/.test(words)) return 'stop';
   if (/^(?:return|done)\b/.test(words)) return 'return';
   return /^continue\b/.test(words) ? 'continue' : undefined;
+}
+
+/** Whether the row sends its reader to a person, as `Ask in #shop` does, and says nothing about going on afterward. */
+function handsOver(words: string, link: RowLink | undefined): boolean {
+  return (
+    (link === undefined || isExternal(link)) &&
+    /^(?:ask|call|contact|page|hand over)\b/.test(words) &&
+    !/\b(?:then|before|continu\w+|go on|carry on|proceed\w*|return|retry|repeat|again|next)\b/.test(
+      words,
+    )
+  );
 }
 
 function classifyLink(link: RowLink | undefined): Action {

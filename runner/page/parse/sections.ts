@@ -52,7 +52,8 @@ export function readSections(
     } else if (block.kind === 'loop' || block.kind === 'tab') continue;
     else if (options.runs) {
       if (options.isMarked && isLeftOut(block.fence, current.role, report)) unmarkedBlocks++;
-      const place = { above: block.above, title, role: current.role };
+      const { above, isBelowText } = block;
+      const place = { above, isBelowText, title, role: current.role };
       for (const step of steps.read(block.fence, place)) current.steps.push(step);
     } else if (/(?:^|\s)expect(?:\s|$)/.test(block.fence.info)) {
       const { fence } = block;

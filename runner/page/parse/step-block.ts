@@ -33,14 +33,16 @@ export interface Block {
 /** Undefined for a block that is not executable. */
 export function kindOf(fence: Fence): Block | undefined {
   const { language, info } = fence;
-  if (language === 'bash' || language === 'sh') return { kind: 'shell', language: 'shell' };
+  if (/^(?:bash|sh|shell)$/i.test(language)) return { kind: 'shell', language: 'shell' };
   if (language === 'console') return { kind: 'console', language: 'shell' };
   if (language === 'text' && /(?:^|\s)by=/.test(info)) return { kind: 'shell', language: 'text' };
   const words = info.split(/\s+/);
   const known = builtInLanguages.get(language);
-  if (known === 'sql' && (words.some(isAttribute) || isUndoFence(fence)))
-    return { kind: 'code', language: known };
-  if (!words.includes('run') || words.includes('expect')) return undefined;
+  if (known === 'sql' && words.some(isAttribute)) return { kind: 'code', language: known };
+  // Only a step has a risk or is an undo, so either says as much as the word `run`.
+  const isMeant =
+    words.includes('run') || words.some((word) => word.startsWith('risk=')) || isUndoFence(fence);
+  if (!isMeant || words.includes('expect')) return undefined;
   if (known !== undefined) return { kind: 'code', language: known };
   return isFreeName(language) ? { kind: 'code', language } : undefined;
 }

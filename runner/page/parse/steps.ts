@@ -28,8 +28,9 @@ import { attachUndo, settleUndoRows } from './undo.ts';
 
 /** Position of a fence. */
 export interface FencePlace {
-  /** The fence directly before it in the same container. */
+  /** The last fence before it in the same container, if at most paragraphs are between them. */
   readonly above: Fence | undefined;
+  readonly isBelowText: boolean;
   /** Text of the nearest heading. */
   readonly title: string;
   readonly role: SectionRole;
@@ -54,7 +55,7 @@ export class StepReader {
   readonly #placed: GrowingStep[] = [];
   /** Number of steps so far, with and without a name. */
   #count = 0;
-  /** The step that the next expectations belong to, and the fence that they must directly follow. */
+  /** The step that the next expectations belong to, and the fence that they must follow. */
   #open: { readonly placed: GrowingStep; below: Fence } | undefined;
   /** The last fence of the last step in this section. `placed`: that step, if a table or an undo can still belong to it. */
   #near: { readonly placed?: PlacedStep | undefined; readonly line: number } | undefined;
@@ -80,7 +81,7 @@ export class StepReader {
     this.#near &&= { line };
     if (block === undefined || block === 'unmarked') {
       reportUnreadWord(fence, this.#report);
-      if (block === undefined && this.#readOther(fence, place.above))
+      if (block === undefined && this.#readOther(fence, place))
         this.#near = { placed: above, line };
       return [];
     }
@@ -120,12 +121,12 @@ export class StepReader {
   }
 
   /** Returns whether the fence is an expectation. */
-  #readOther(fence: Fence, above: Fence | undefined): boolean {
+  #readOther(fence: Fence, { above, isBelowText }: FencePlace): boolean {
     reportLanguage(fence, this.#report);
     const kind = classifyFence(fence, this.#report);
     const open = this.#open;
     if (kind === 'expectation') this.#attach(fence, above);
-    else if (kind === 'other' && open && above?.line === open.below.line)
+    else if (kind === 'other' && !isBelowText && open && above?.line === open.below.line)
       reportUncompared(fence, open.placed.step, this.#report);
     return kind === 'expectation';
   }
@@ -237,7 +238,7 @@ export class StepReader {
       this.#report(
         'parse/expectation-without-step',
         fenceLine(fence),
-        'Unexpected expectation, expected it directly below a step',
+        'Unexpected expectation, expected it below a step, with at most some sentences between them',
         whereItBelongs(above, open?.placed.step),
       );
       return;

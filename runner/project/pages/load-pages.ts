@@ -51,7 +51,7 @@ export async function loadPages(
   files: readonly PageFile[],
   options: PagesOptions,
 ): Promise<LoadedPages> {
-  const read = new PageFiles(options);
+  const read = new PageFiles(options.isLive ? relaxForLiveRun(options) : options);
   const links = new Links(read);
   const scenarios = new Scenarios(read, links);
   const translations = new Translations(read);
@@ -102,6 +102,13 @@ export async function loadPages(
       .filter((each) => !mistakes.includes(each))
       .map(({ scenario }) => scenario.file),
   };
+}
+
+/** The writer must add a missing check, but it is no reason to keep an operator from using the page. */
+function relaxForLiveRun(options: LoadOptions): LoadOptions {
+  const code = 'check/unverified-change';
+  if (options.rules?.[code] === 'off') return options;
+  return { ...options, rules: { ...options.rules, [code]: 'warning' } };
 }
 
 /** Before all others, so that they keep the paths by which the caller knows them. In a test, a translation stands for its original. */

@@ -1,5 +1,6 @@
 // Plans every test of the opened pages, and judges them against the committed record and the checkout's own.
 import { relative, resolve } from 'node:path';
+import { isOnlyToRead } from '../../model/only-to-read.ts';
 import type { Plan } from '../../model/plan.ts';
 import { defaultRecord, readRecords } from '../../results/files/committed-record.ts';
 import { type LocalRun, readLocalRecord } from '../../results/files/local-record.ts';
@@ -8,6 +9,7 @@ import { type JudgedTest, judgeRecord, type Question } from '../../results/recor
 import { mergeRuns } from '../../results/record/merge.ts';
 import { expectedDuration } from '../../run/schedule/expected-duration.ts';
 import type { LoadedConfig } from '../config/config.ts';
+import { awaitsTest } from '../pages/awaits-test.ts';
 import type { OpenedPages } from '../pages/open-pages.ts';
 import { checkUntested } from '../pages/untested.ts';
 import { planPage } from '../runs/plan-page.ts';
@@ -51,6 +53,8 @@ export function planAll({ pages, settings }: OpenedPages): readonly Plan[] {
   const { local = false, secrets = [] } = settings.config;
   return pages
     .filter(({ runbook }) => runbook.runbook !== undefined)
+    .filter((page) => page.needsScenario || !isOnlyToRead(page.runbook))
+    .filter((page) => !awaitsTest(page, settings.config))
     .flatMap((page) => {
       const { plans, scenarios } = planPage(page, { local, secrets });
       return checkUntested(plans) ? scenarios : [...plans, ...scenarios];

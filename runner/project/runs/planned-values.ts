@@ -39,8 +39,8 @@ function sourceOf(
     return `from the alert’s label ${label}`;
   if (Object.hasOwn(plan.parameters, name)) return 'the page’s default';
   const isMissing = problems.some(({ parameter }) => parameter === name);
-  if (isMissing) return `missing: --param ${name}=${example}`;
+  if (isMissing) return `missing: --param ${name}=${example || 'VALUE'}`;
   if (plan.scenario !== undefined) return `from ${plan.scenario.file}`;
-  if (plan.isLive) return `missing: --param ${name}=${example}`;
+  if (plan.isLive) return `missing: --param ${name}=${example || 'VALUE'}`;
   return `captured by ${plan.fixture?.file ?? 'the fixture'}`;
 }

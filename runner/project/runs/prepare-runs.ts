@@ -18,6 +18,7 @@ import {
   printDiagnostics,
   summarize,
 } from '../pages/print-diagnostics.ts';
+import { findSuggestions } from '../pages/suggestions.ts';
 import { type Consent, enforcePolicy, rejectUnusedApproval } from './enforce-policy.ts';
 import { policyGate } from './policy-gate.ts';
 import { type PlanningOptions, type SelectionOptions, selectRuns } from './select-runs.ts';
@@ -89,10 +90,13 @@ export function environmentOf({ settings: { config, folder } }: OpenedPages, io:
  * those about parts of a page that look as if they counted: a run without them proves less than its reader thinks.
  */
 export async function refusePages(
-  { diagnostics, sources, settings }: OpenedPages,
+  { diagnostics: all, pages, sources, settings }: OpenedPages,
   io: Io,
   othersRun = false,
 ): Promise<boolean> {
+  // Among many pages, `check` would not show these either.
+  const suggestions = findSuggestions(all, pages.length > 1 ? pages : []);
+  const diagnostics = all.filter((each) => !suggestions.has(each));
   if (diagnostics.length === 0) return false;
   const { errors } = countSeverities(diagnostics);
   const summary = summarize(diagnostics, sources.size, wantsColor(io.stderr, io.env));

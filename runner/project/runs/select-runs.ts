@@ -1,5 +1,6 @@
 // Selects the runs to execute from the loaded pages, according to the caller's options.
 import { NothingToDo, UserError } from '../../errors.ts';
+import { isOnlyToRead } from '../../model/only-to-read.ts';
 import { listTags, type Plan, type PlannedTarget } from '../../model/plan.ts';
 import { variantOf } from '../../model/report.ts';
 import type { PlanOptions } from '../../plan/plan-run.ts';
@@ -10,6 +11,7 @@ import { readAlerts } from '../alerts/alert-labels.ts';
 import { agreedLabels, alertNotes } from '../alerts/alert-values.ts';
 import type { RunbookConfig } from '../config/runbook-config.ts';
 import type { ResolvedTarget } from '../config/targets.ts';
+import { awaitsTest } from '../pages/awaits-test.ts';
 import type { LoadedPage } from '../pages/load-pages.ts';
 import type { OpenedPages } from '../pages/open-pages.ts';
 import {
@@ -73,7 +75,8 @@ export async function selectRuns(
   options: SelectionOptions & PlanningOptions & { readonly keepsOthers?: boolean },
   { target, io }: { readonly target: ResolvedTarget | undefined; readonly io: Io },
 ): Promise<SelectedRuns> {
-  const runbooks = findRunbooks(opened, paths);
+  const found = findRunbooks(opened, paths);
+  const runbooks = target ? found : await leaveOutImported(found, opened, paths, io);
   const planning = planningOptions(opened, options, { target, io });
   refuseUndeclared(runbooks, options, target !== undefined);
   refuseIdleRollback(runbooks, options, target);
@@ -160,13 +163,34 @@ function findRunbooks({ pages }: OpenedPages, paths: readonly string[]): readonl
     throw new UserError(
       `Unexpected scenario \`${scenario.runbook.file}\` on a live system, expected a runbook: a scenario would break that system`,
     );
-  const runbooks = pages.filter(({ runbook }) => runbook.runbook !== undefined);
+  const keyed = pages.filter(({ runbook }) => runbook.runbook !== undefined);
+  // A scenario must not pass unnoticed because its page has lost its steps.
+  const runbooks = keyed.filter((page) => page.needsScenario || !isOnlyToRead(page.runbook));
   if (runbooks.length > 0) return runbooks;
+  if (keyed.length > 0) throw new NothingToDo(`No step found in ${count(keyed.length, 'page')}`);
   throw new NothingToDo(
     pages.length === 0
       ? 'No `.md` file found in the given paths'
       : `No runbook found in ${count(pages.length, 'page')}: a runbook has a \`runbook:\` key in its front matter`,
   );
+}
+
+/** A page that the caller has named stays. */
+async function leaveOutImported(
+  pages: readonly LoadedPage[],
+  { settings }: OpenedPages,
+  paths: readonly string[],
+  io: Io,
+): Promise<readonly LoadedPage[]> {
+  const kept = pages.filter(
+    (page) => !awaitsTest(page, settings.config) || paths.includes(page.runbook.file),
+  );
+  if (kept.length === pages.length) return pages;
+  const what = `${count(pages.length - kept.length, 'imported page')} without a test`;
+  const hint = 'a page is tested once it has a fixture, a scenario or `local: true`';
+  if (kept.length === 0) throw new NothingToDo(`Nothing to run but ${what}`, hint);
+  await io.stderr.write(`note: left out ${what}; ${hint}\n`);
+  return kept;
 }
 
 async function filtersOf(

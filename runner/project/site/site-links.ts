@@ -1,14 +1,16 @@
 // Compares pages with the site that publishes them: whether it takes them, and whether it has what they link to.
-import { existsSync } from 'node:fs';
-import { dirname, extname, join, relative, resolve } from 'node:path';
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { basename, dirname, extname, join, relative, resolve } from 'node:path';
 import { UserError } from '../../errors.ts';
 import { isExternal } from '../../model/decision.ts';
 import { allSteps } from '../../model/outline.ts';
 import { removeBase, type SiteLayout } from '../../model/site.ts';
+import type { SourceSpan } from '../../model/source.ts';
 import type { Violation } from '../../page/check/rule.ts';
 import { spanInLine } from '../../page/parse/source-text.ts';
 import { findLinked, pagePath } from '../../plan/site-paths.ts';
 import { readProse } from '../pages/cached-readers.ts';
+import { findImageProblem, imageFile } from './images.ts';
 import { SiteMap, withSlash } from './site-map.ts';
 
 export class SiteLinks {
@@ -39,7 +41,14 @@ export class SiteLinks {
         },
       ];
     if (!this.map.texts.has(file)) return [];
-    return readProse(file, text).links.flatMap(({ target, span }): Violation[] => {
+    return readProse(file, text).links.flatMap(({ target, span, isImage }): Violation[] => {
+      if (
+        isImage &&
+        /^[^/]/.test(target) &&
+        imageFile.test(target) &&
+        !isExternal({ page: target })
+      )
+        return checkImage(file, decoded(target), span);
       const message = isExternal({ page: target })
         ? undefined
         : this.#whyDead(file, target, isRunbook);
@@ -77,7 +86,7 @@ export class SiteLinks {
       linksHaveBase && below === undefined && !(isRunbook && (page || map.claims(path)));
     if (isOutside || map.isForeign(written)) return undefined;
     if (page === undefined) {
-      const isImage = /^[^/].*\.(?:png|jpe?g|gif|svg|webp|avif)$/i.test(link);
+      const isImage = !link.startsWith('/') && imageFile.test(link);
       const exists = isImage
         ? existsSync(join(dirname(file), link))
         : map.hasOther(path) || map.hasOther(written);
@@ -99,6 +108,22 @@ export class SiteLinks {
     this.#anchors.set(file, anchors);
     return anchors;
   }
+}
+
+function checkImage(page: string, path: string, span: SourceSpan): Violation[] {
+  const file = join(dirname(page), path);
+  const problem = statSync(file, { throwIfNoEntry: false })?.isFile()
+    ? findImageProblem(readFileSync(file))
+    : 'there is no such file';
+  if (problem === undefined) return [];
+  return [
+    {
+      code: 'check/broken-image',
+      span,
+      message: `The site would not build with \`${path}\`: ${problem}`,
+      hint: `correct it, or put the image into \`public/\` and write \`/${basename(path)}\``,
+    },
+  ];
 }
 
 /** A malformed escape stays as it is. */

@@ -1,12 +1,12 @@
 // A badge for each runbook, to embed in other pages: /badges/operations/…/disk-full.svg.
 import type { APIContext } from 'astro';
 import { type RunbookPage, runbookPages } from '../../data/runbook-pages.ts';
-import { findTests } from '../../data/site-data.ts';
+import { findTests, lacksSteps } from '../../data/site-data.ts';
 import { badgeSvg } from '../../text/badge-svg.ts';
 import { dayInWords } from '../../text/date.ts';
 
 export async function getStaticPaths() {
-  const pages = await runbookPages();
+  const pages = (await runbookPages()).filter(({ file }) => !lacksSteps(file));
   return pages.map((page) => ({ params: { page: page.id }, props: { page } }));
 }
 

@@ -104,3 +104,15 @@ test('an undo is folded below its change with its values, and a decision is mark
     { data: { hProperties: { dataDecides: 'raise' } } },
   ]);
 });
+
+test('a sentence above a sample stays between the command and its output', async () => {
+  const body =
+    '```shell\nuptime\n```\n\nYou should see:\n\n```text expect\nup\n```\n\nThat is all.';
+  const folder = await scratchFolder({ 'page.md': `---\nrunbook: true\n---\n${body}` });
+  const tree = unified().use(remarkParse).parse(body);
+  remarkSteps()(tree as Root, new VFile({ path: join(folder, 'page.md'), value: body }));
+  expect(tree.children.map(({ type }) => type)).toEqual(['runbookStep', 'paragraph']);
+  const { children } = tree.children[0] as unknown as Group;
+  const kinds = children.map(({ type }) => type).filter((type) => type !== 'html');
+  expect(kinds).toEqual(['code', 'paragraph', 'code']);
+});

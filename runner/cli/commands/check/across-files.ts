@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import type { Diagnostic } from '../../../model/diagnostic.ts';
 import type { Violation } from '../../../page/check/rule.ts';
-import { toDiagnostics } from '../../../page/check/to-diagnostics.ts';
+import { chooseSeverities, toDiagnostics } from '../../../page/check/to-diagnostics.ts';
 import { spanInLine } from '../../../page/parse/source-text.ts';
 import type { RunbookConfig } from '../../../project/config/runbook-config.ts';
 import type { LoadedPage } from '../../../project/pages/load-pages.ts';
@@ -38,7 +38,7 @@ export function checkAcrossFiles(
       ...((page && links?.check(absolute, text, page.runbook.runbook !== undefined)) ?? []),
       ...(page?.lacksTest ? findUntested(page, settings.config) : []),
     ];
-    return toDiagnostics(findings, file, rules);
+    return toDiagnostics(findings, file, page ? chooseSeverities(page.runbook, rules) : rules);
   });
   return [...clashes, ...ofPages];
 }

@@ -3,9 +3,15 @@
 import { relative, resolve } from 'node:path';
 import { UserError } from '../../../errors.ts';
 import type { Diagnostic } from '../../../model/diagnostic.ts';
+import { importedTag } from '../../../model/imported.ts';
 import { findDiagnosticsSite } from '../../../project/config/diagnostics-site.ts';
 import { describeOrphans } from '../../../project/pages/load-pages.ts';
-import { onlyTagged, openPages, type PageOptions } from '../../../project/pages/open-pages.ts';
+import {
+  type OpenedPages,
+  onlyTagged,
+  openPages,
+  type PageOptions,
+} from '../../../project/pages/open-pages.ts';
 import { runOptionalChecks } from '../../../project/pages/optional-checks.ts';
 import {
   countSeverities,
@@ -13,7 +19,9 @@ import {
   printDiagnostics,
   summarize,
 } from '../../../project/pages/print-diagnostics.ts';
+import { findSuggestions } from '../../../project/pages/suggestions.ts';
 import type { CheckDocument } from '../../../results/report/check-schema.ts';
+import { count } from '../../../results/report/format-time.ts';
 import { toSarif } from '../../../results/report/sarif.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../../system/io.ts';
@@ -81,6 +89,12 @@ export async function checkCommand(
         `Fixed since then: ${left.fixed}. Write the baseline again, so that these cannot come back unnoticed\n`,
       );
   }
+  const suggestions = findSuggestions(diagnostics, listQuietPages(chosen, paths, options));
+  diagnostics = diagnostics.filter((each) => !suggestions.has(each));
+  if (suggestions.size > 0)
+    await io.stderr.write(
+      `note: imported pages have ${count(suggestions.size, 'suggestion')}; to see them, check one page by its name, or add \`--tag ${importedTag}\`\n`,
+    );
   const { errors, warnings } = countSeverities(diagnostics);
   if (options.json) {
     const document: CheckDocument = {
@@ -107,6 +121,16 @@ export async function checkCommand(
   }
   const bad = options.strict ? errors + warnings : errors;
   return bad > 0 ? exitCodes.usage : exitCodes.pass;
+}
+
+/** Returns the pages whose suggestions the caller has not asked for. */
+function listQuietPages(
+  { pages }: OpenedPages,
+  paths: readonly string[],
+  { tag }: PageOptions,
+): OpenedPages['pages'] {
+  if (tag?.includes(importedTag)) return [];
+  return pages.filter(({ runbook }) => !paths.includes(runbook.file));
 }
 
 /** Code scanning looks for files from the root of the repository. */

@@ -5,6 +5,7 @@ import type { GuideCommandOptions } from '../../../incident/live/guide-request.t
 import { LeftAtStart } from '../../../incident/live/questions.ts';
 import { refuseEmptyRollback } from '../../../incident/live/rollback.ts';
 import { incidentFragment } from '../../../incident/log/link.ts';
+import { isOnlyToRead } from '../../../model/only-to-read.ts';
 import { findPage, isFile } from '../../../project/alerts/alert-page.ts';
 import { localTarget } from '../../../project/config/targets.ts';
 import type { LoadedPage } from '../../../project/pages/load-pages.ts';
@@ -66,6 +67,7 @@ function refuseKind({ runbook, scenarios = [] }: LoadedPage, path: string): void
       `Unexpected scenario \`${path}\`, expected a runbook: a scenario would break the system`,
       `\`runbook run ${path}\` tests its page on a fixture`,
     );
+  if (isOnlyToRead(runbook)) throw new UserError(`\`${path}\` has no steps to run`, 'read it');
   if (runbook.runbook !== undefined) return;
   throw new UserError(
     `Unexpected page \`${path}\` without a \`runbook:\` key, expected a runbook`,

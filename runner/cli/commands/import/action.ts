@@ -7,13 +7,16 @@ import { UserError } from '../../../errors.ts';
 import { readAlertRules } from '../../../project/alerts/alert-rules.ts';
 import type { AlertRule } from '../../../project/alerts/rule-file.ts';
 import { loadConfig } from '../../../project/config/config.ts';
+import { imageFile } from '../../../project/site/images.ts';
 import { count } from '../../../results/report/format-time.ts';
+import { safeLine } from '../../../results/report/safe-lines.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import type { Io } from '../../../system/io.ts';
 import { readInput } from '../../../system/read-input.ts';
 import { createFolder, giveToCaller } from '../../../system/sudo-owner.ts';
-import { Collection, cramFile, renameFiles } from './collection.ts';
+import { Collection, cramFile, markdownFile, renameFiles } from './collection.ts';
 import { type Conversion, convert, convertInCollection, staysAsItIs } from './convert.ts';
+import { convertImage } from './images.ts';
 import { listNotes, mostNotes, type PlacedNote, summarizeNotes } from './notes.ts';
 
 export interface ImportOptions {
@@ -24,6 +27,8 @@ interface Imported extends Conversion {
   readonly file: string;
   /** Below the folder of `--to`. */
   readonly name: string;
+  /** What is written in the place of a file that is no page. */
+  readonly bytes?: Buffer;
 }
 
 export async function importCommand(
@@ -45,13 +50,16 @@ export async function importCommand(
       : [
           {
             file,
-            name: basename(file).replace(/\.[^.]*$/, '.md'),
+            name: basename(file)
+              .replace(markdownFile, '.md')
+              .replace(/\.[^.]*$/, '.md'),
             ...convert(file, read(file, io.cwd), { rules }),
           },
         ],
   );
+  const hidden = folders.flatMap((each) => listLeftOut(each, io.cwd));
   if (to === undefined) await printPages(all, io);
-  else await writePages(all, to, folders.length === 0 && all.length <= mostFiles, io);
+  else await writePages(all, hidden, to, folders.length === 0 && all.length <= mostFiles, io);
   return exitCodes.pass;
 }
 
@@ -62,25 +70,35 @@ async function printPages(all: readonly Imported[], io: Io): Promise<void> {
       ? `${summarizeNotes(notes)}With \`--to\`, a file lists all notes.\n`
       : listNotes(notes),
   );
-  for (const { file, text, steps } of all) {
-    if (steps > 0) await io.stderr.write(`${file}:1: ${defaultsNote}\n`);
-    await io.stdout.write(text ?? read(file, io.cwd).toString());
-  }
+  for (const { file, text } of all) await io.stdout.write(text ?? read(file, io.cwd).toString());
 }
 
 async function writePages(
   all: readonly Imported[],
+  leftOut: readonly string[],
   to: string,
   namesEach: boolean,
   io: Io,
 ): Promise<void> {
   refuseToOverwrite(all, to, io.cwd);
-  for (const { file, name, text } of all) write(join(to, name), text ?? read(file, io.cwd), io.cwd);
-  const notes = collectNotes(all);
-  const list = notes.length > mostNotes ? writeNotes(notes, to, io.cwd) : undefined;
-  await io.stderr.write(list === undefined ? listNotes(notes) : summarizeNotes(notes));
-  await io.stdout.write(namesEach ? listFiles(all, to) : countFiles(all));
-  await io.stdout.write(describeReview(all, list) + describeNextSteps(all, to));
+  for (const { file, name, text, bytes } of all)
+    write(join(to, name), text ?? bytes ?? read(file, io.cwd), io.cwd);
+  await io.stderr.write(reportNotes(collectNotes(all), to, io.cwd));
+  await io.stdout.write(namesEach ? listFiles(all, to) : summarizeFiles(all, leftOut));
+  await io.stdout.write(describeNextSteps(all, to));
+}
+
+/** Returns what the terminal shows. What does not fit on a screen goes into files, in which suggestions stand apart. */
+function reportNotes(all: readonly PlacedNote[], to: string, cwd: string): string {
+  if (all.length <= mostNotes) return listNotes(all);
+  const notes = all.filter(({ isSuggestion }) => !isSuggestion);
+  const suggestions = all.filter(({ isSuggestion }) => isSuggestion);
+  const save = (list: readonly PlacedNote[], noun: string): string =>
+    `${writeList(list, `_import-${noun}s`, to, cwd)} lists ${count(list.length, noun)}\n`;
+  return [
+    notes.length > mostNotes ? summarizeNotes(notes) + save(notes, 'note') : listNotes(notes),
+    suggestions.length > 0 ? save(suggestions, 'suggestion') : '',
+  ].join('');
 }
 
 function collectNotes(all: readonly Imported[]): readonly PlacedNote[] {
@@ -89,9 +107,6 @@ function collectNotes(all: readonly Imported[]): readonly PlacedNote[] {
 
 /** Up to this many files are named one by one. */
 const mostFiles = 5;
-
-const defaultsNote =
-  'the page has the defaults for its risk, duration, prerequisites and rollback: correct them, and replace each `risk=unknown`';
 
 /** With its images and other files, so that links keep working. */
 function importFolder(
@@ -107,23 +122,53 @@ function importFolder(
   const renamed = renameFiles(names, (name) => existsSync(resolve(cwd, to, name)));
   for (const [name, other] of renamed)
     if (name !== other && staysAsItIs(name, read(join(folder, name), cwd))) renamed.set(name, name);
-  const collection = new Collection(resolve(cwd, folder), renamed);
+  const images = new Map(
+    names
+      .filter((name) => imageFile.test(name))
+      .map((name) => [name, convertImage(read(join(folder, name), cwd))]),
+  );
+  // A page that showed such an image would stop the build of the site.
+  const usable = [...renamed].filter(([name]) => images.get(name)?.isBroken !== true);
+  const collection = new Collection(resolve(cwd, folder), new Map(usable));
   return [...renamed].map(([name, other]) => {
     const file = join(folder, name);
+    const image = images.get(name);
+    if (image !== undefined) return { ...image, steps: 0, file, name };
     const page = convertInCollection(file, read(file, cwd), { rules, place: { collection, name } });
+    const isUnpublished = page.text !== undefined && other.endsWith('.erb');
+    const message =
+      'its new name is taken, so no site publishes it: give it a name that ends in `.md`';
     return {
       ...page,
+      notes: isUnpublished ? [{ line: 1, message }, ...page.notes] : page.notes,
       file,
       name: page.text === undefined ? other : other.replace(cramFile, '.md'),
     };
   });
 }
 
+/** Returns the hidden files and folders, those of packages, and links that lead to no file. */
+function listLeftOut(folder: string, cwd: string): readonly string[] {
+  const isSkipped = ({ name }: { name: string }) => name.startsWith('.') || name === 'node_modules';
+  const root = resolve(cwd, folder);
+  return globSync('**/*', {
+    cwd: root,
+    dot: true,
+    withFileTypes: true,
+    ignore: { childrenIgnored: (path) => path.relative() !== '' && isSkipped(path) },
+  })
+    .filter(
+      (path) => isSkipped(path) || (path.isSymbolicLink() && !statOf(path.fullpath())?.isFile()),
+    )
+    .map((path) => join(folder, path.relative()))
+    .sort();
+}
+
 /** Returns the path of the file, which no site publishes. That of an earlier import stays. */
-function writeNotes(notes: readonly PlacedNote[], to: string, cwd: string): string {
-  let path = join(to, '_import-notes.txt');
+function writeList(notes: readonly PlacedNote[], name: string, to: string, cwd: string): string {
+  let path = join(to, `${name}.txt`);
   for (let number = 2; existsSync(resolve(cwd, path)); number++)
-    path = join(to, `_import-notes-${number}.txt`);
+    path = join(to, `${name}-${number}.txt`);
   write(path, listNotes(notes), cwd);
   return path;
 }
@@ -134,36 +179,30 @@ function listFiles(all: readonly Imported[], to: string): string {
     .join('');
 }
 
-function countFiles(all: readonly Imported[]): string {
-  const pages = all.filter(isRunbook).length;
-  const steps = all.reduce((sum, each) => sum + each.steps, 0);
-  return [
-    `\nwrote   ${count(pages, 'runbook')} with ${count(steps, 'step')}\n`,
-    `copied  ${count(all.length - pages, 'other file')}\n`,
-  ].join('');
-}
-
-function isRunbook({ text, steps, file }: Imported): boolean {
-  return steps > 0 || (text !== undefined && cramFile.test(file));
-}
-
-function describeReview(all: readonly Imported[], list: string | undefined): string {
-  const noted = all.filter(({ notes }) => notes.length > 0).length;
-  if (noted === 0) return '';
-  return `review  ${count(noted, 'page')}, listed ${list === undefined ? 'above' : `in ${list}`}\n`;
+function summarizeFiles(all: readonly Imported[], leftOut: readonly string[]): string {
+  const runbooks = all.filter(({ steps }) => steps > 0);
+  const steps = runbooks.reduce((sum, each) => sum + each.steps, 0);
+  const others = all.filter(({ text, steps: own }) => text !== undefined && own === 0);
+  const copies = all.filter(({ text }) => text === undefined).map(({ file }) => file);
+  const images = copies.filter((file) => imageFile.test(file));
+  const unread = copies.filter((file) => !imageFile.test(file));
+  const nameAll = (files: readonly string[]) => files.map(safeLine).join(', ');
+  const lines = [
+    `wrote     ${count(runbooks.length, 'runbook')} with ${count(steps, 'step')}`,
+    others.length > 0 && `wrote     ${count(others.length, 'page')} without steps`,
+    images.length > 0 && `copied    ${count(images.length, 'image')}`,
+    unread.length > 0 &&
+      `copied    ${count(unread.length, 'file')} unconverted: ${nameAll(unread)}`,
+    leftOut.length > 0 && `left out  ${nameAll(leftOut)}`,
+  ];
+  return `\n${lines.filter(Boolean).join('\n')}\n`;
 }
 
 function describeNextSteps(all: readonly Imported[], to: string): string {
-  const advice = [
-    'In each runbook, correct the risk, duration, prerequisites and rollback.',
-    'Replace each `risk=unknown`, and check each change with a read-only step.',
-    'Give the page a fixture, or `local: true` if its steps may change this host.',
-    'Output must match its sample. On a test system, `runbook update` rewrites it.',
-    'Write a server as `bash background`, with its ready line in a `text expect` block.',
-    'Give `skip="the reason"` to a step that cannot run in a test.',
-  ];
-  const lines = [...(all.some(isRunbook) ? ['', ...advice] : []), '', `next: runbook check ${to}`];
-  return `${lines.join('\n')}\n`;
+  const advice = all.some(({ steps }) => steps > 0)
+    ? 'next: runbook explain existing-runbooks  says how to adopt a page\n'
+    : '';
+  return `\nnext: runbook check ${to}\n${advice}`;
 }
 
 /** Before anything is written: a page may have been edited since the last import. */

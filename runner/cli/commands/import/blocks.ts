@@ -3,7 +3,7 @@
 import { isSiteWord } from '../../../page/parse/site-words.ts';
 import { builtInLanguages } from '../../../page/parse/step-block.ts';
 import { readExpectedLine } from './expected-line.ts';
-import { fromProse, type ProseContext } from './from-prose.ts';
+import { callsKnownPrograms, fromProse, type ProseContext } from './from-prose.ts';
 import { fromSql } from './from-sql.ts';
 import { harnessNotes } from './harness.ts';
 import {
@@ -67,9 +67,10 @@ export function convertBlock(block: Block, context: ProseContext): Converted | u
   return holdsCommands(block) ? fromShellBlock(block, context) : undefined;
 }
 
-/** Whether the block is fenced, and its language or its prompts say that it is for a shell. */
+/** Whether the block is fenced, and its language, its prompts or its programs say that it is for a shell. */
 export function holdsCommands({ fence, language, content }: Block): boolean {
-  return isShell(language) || (fence !== '' && language === '' && isTranscript(content));
+  if (language !== '') return isShell(language);
+  return fence !== '' && (isTranscript(content) || callsKnownPrograms(content));
 }
 
 function fromShellBlock(block: Block, context: ProseContext): Converted {
@@ -77,7 +78,7 @@ function fromShellBlock(block: Block, context: ProseContext): Converted {
   const { notes, captions } = context;
   const hasPrompts = isTranscript(content);
   if (!hasPrompts && isScript(content.join('\n'), info, captions)) {
-    notes.push({ line, message: savedScript.note });
+    notes.push({ line, message: savedScript.note, isSuggestion: true });
     const title = /\b(?:title|file|filename)=(?:"[^"]*"|[\w./~-]+)/.exec(info) ?? [];
     const words = ['bash', ...title, unknownRisk, savedScript.word].join(' ');
     return { lines: [fence + words, ...content, fence], steps: 1 };
@@ -93,7 +94,7 @@ function fromShellBlock(block: Block, context: ProseContext): Converted {
   const message = hasUnknownPrompt(content)
     ? 'this block has an unknown prompt or only comments, so it is not a step: write prompts as `$ `'
     : 'this block does not look like complete commands, so it is not a step: make it `bash` if it is one';
-  notes.push({ line, message });
+  notes.push({ line, message, isSuggestion: true });
   return asExample(block, 'text');
 }
 
@@ -103,7 +104,17 @@ function withoutSiteWords(info: string): string {
 }
 
 /** One block for each command, so that each has its own exit code. */
-function fromScrut({ content, line }: Block, notes: ImportNote[]): Converted {
+function fromScrut(block: Block, notes: ImportNote[]): Converted {
+  const { content, line } = block;
+  const start = content.findIndex((text) => text.startsWith('$ '));
+  const settings = [...content.slice(0, Math.max(start, 0)).entries()].filter(([, text]) =>
+    text.startsWith('%'),
+  );
+  for (const [index, text] of settings)
+    notes.push({ line: line + 1 + index, message: `\`${text}\` has no counterpart` });
+  // In another mode, the lines below the command are no output, but a schema or the like.
+  if (settings.some(([, text]) => /^% *mode:(?! *output\b)/.test(text)))
+    return asExample(block, 'text');
   const exchanges: { code: string[]; output: string[]; exitCode: number }[] = [];
   for (const [index, text] of content.entries()) {
     const current = exchanges.at(-1);

@@ -3,7 +3,8 @@ import { posix } from 'node:path';
 import { nameKey, pageName } from '../../../project/alerts/alert-name.ts';
 
 export const cramFile = /\.(?:t|cram)$/i;
-export const markdownFile = /\.(?:md|mdx|markdown)$/i;
+/** Matches the ending of a page, also one of Middleman, such as `.html.md.erb`. */
+export const markdownFile = /(?:\.html)?\.(?:md|mdx|markdown)(?:\.erb)?$/i;
 
 /** The files that are imported with a page, and its own path among them. */
 export interface Place {
@@ -30,7 +31,9 @@ export class Collection {
   find(from: string, path: string): string | undefined {
     const folder = posix.dirname(from);
     // On a site, a page is a folder of its own.
-    const address = from.replace(/(?:(?<=^|\/)(?:_?index|readme))?\.\w+$/i, '');
+    const address = from
+      .replace(markdownFile, '.md')
+      .replace(/(?:(?<=^|\/)(?:_?index|readme))?\.\w+$/i, '');
     const starts = markdownFile.test(path) ? [folder, address] : [address, folder];
     const paths = path.startsWith('/')
       ? this.#listFromRoot(path)
@@ -48,10 +51,7 @@ export class Collection {
   /** Whether another page has the same name, in any folder and spelling. */
   hasNamesake(name: string): boolean {
     return [...this.#renamed.keys()].some(
-      (other) =>
-        other !== name &&
-        markdownFile.test(other) &&
-        nameKey(pageName(other)) === nameKey(pageName(name)),
+      (other) => other !== name && markdownFile.test(other) && keyOf(other) === keyOf(name),
     );
   }
 
@@ -80,6 +80,10 @@ export class Collection {
       .map((name) => this.#renamed.get(name) ?? this.#names.get(name.toLowerCase()))
       .find((name) => name !== undefined);
   }
+}
+
+function keyOf(name: string): string {
+  return nameKey(pageName(name.replace(markdownFile, '.md')));
 }
 
 /** Starlight publishes no page that is called `_index.md`, and a runbook only if its name ends in `.md`. */

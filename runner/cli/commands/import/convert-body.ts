@@ -101,7 +101,10 @@ class BodyWriter {
     const [next = sample] = below;
     this.#replace(rangeOf(next === sample ? node : next).end, rangeOf(sample).end, []);
     if (next !== sample)
-      this.#note(block, 'the output was moved up to this step: correct the sentence below it');
+      this.#options.notes.push({
+        line: block.line,
+        message: 'the output was moved up to this step: correct the sentence below it',
+      });
   }
 
   /** Returns undefined if the block stays as it is. */
@@ -109,14 +112,17 @@ class BodyWriter {
     if (this.#isScrut && !scrut.test(block.language)) return leaveOut(block, this.#options.notes);
     const mayBeOutput = this.#unsampled && !isCommandBelow(block, this.#unsampled);
     if (mayBeOutput) {
-      this.#note(
+      this.#suggest(
         block,
         'this block is not compared with the output of the step above: if it should be, put it directly below that step as `text expect`',
       );
       return isShell(block.language) ? asExample(block, 'text') : undefined;
     }
     if (block.language === '' && !holdsCommands(block)) {
-      this.#note(block, 'this block has no language, so it is not a step: make it `bash` if it is');
+      this.#suggest(
+        block,
+        'this block has no language, so it is not a step: make it `bash` if it is',
+      );
       return undefined;
     }
     return convertBlock(block, {
@@ -139,8 +145,8 @@ class BodyWriter {
     return showsOutput && !isCommandBelow(block, commands) ? node : undefined;
   }
 
-  #note({ line }: Block, message: string): void {
-    this.#options.notes.push({ line, message });
+  #suggest({ line }: Block, message: string): void {
+    this.#options.notes.push({ line, message, isSuggestion: true });
   }
 
   #replace(start: number, end: number, lines: readonly Line[]): void {

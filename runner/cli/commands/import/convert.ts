@@ -15,23 +15,32 @@ import { fromCram } from './from-cram.ts';
 import { fromMarkdown, type Surroundings } from './from-markdown.ts';
 import type { ImportedPage, ImportNote } from './page.ts';
 
-/** Without `text`, the file stays as it is. `plainText` takes its place if it cannot be a runbook. */
+/** Without `text`, the file stays as it is. The first of `fallbacks` without an error takes its place if it has one. */
 export type Conversion = Omit<ImportedPage, 'text'> & {
   readonly text?: string;
-  readonly plainText?: string;
+  readonly fallbacks?: readonly string[];
 };
 
 export function convert(file: string, bytes: Uint8Array, around: Surroundings = {}): Conversion {
   const source = decodeUtf8(bytes, file).replaceAll(/\r\n?/g, '\n');
   if (cramFile.test(file))
     return limitLength(file, fromCram(source, basename(file).replace(cramFile, '')));
-  const page = fromMarkdown(source, pageName(file).replace(/^\.*$/, 'index'), around);
+  const name = pageName(file.replace(markdownFile, '.md')).replace(/^\.*$/, 'index');
+  const page = fromMarkdown(source, name, around);
   if (page.steps > 0) return limitLength(file, page);
-  return {
-    ...(page.plainText !== source && { text: page.plainText }),
-    steps: 0,
-    notes: page.notes,
-  };
+  // A fence that the import has not seen must not become a step.
+  const text = [page.text, ...page.fallbacks].find((each) => isRightWithoutSteps(file, each));
+  return { ...page, text: text ?? page.fallbacks.at(-1) ?? source };
+}
+
+function isRightWithoutSteps(file: string, text: string): boolean {
+  const { runbook, found } = diagnose(file, text);
+  return allSteps(runbook).length === 0 && found.every(({ severity }) => severity !== 'error');
+}
+
+function diagnose(file: string, text: string) {
+  const { runbook, diagnostics } = parseRunbook({ path: file, text });
+  return { runbook, found: [...diagnostics, ...checkRunbook(runbook, text)] };
 }
 
 function limitLength(file: string, page: ImportedPage): ImportedPage {
@@ -85,14 +94,13 @@ function refuseStraySteps(file: string, page: ImportedPage): ImportedPage {
 const notedCodes = ['check/interactive', 'check/foreign-placeholder', 'check/hidden-sql-error'];
 
 function checked(file: string, page: ImportedPage & Conversion): Conversion {
-  const { runbook, diagnostics } = parseRunbook({ path: file, text: page.text });
-  const found = [...diagnostics, ...checkRunbook(runbook, page.text)];
+  const { runbook, found } = diagnose(file, page.text);
   const locate = (line: number): number => page.origins?.[line - 1] ?? 1;
-  const copy = (line: number, reason: string): Conversion => ({
-    ...(page.plainText !== undefined && { text: page.plainText }),
-    steps: 0,
-    notes: [describeCopy(locate(line), reason)],
-  });
+  const copy = (line: number, reason: string): Conversion => {
+    const { fallbacks = [] } = page;
+    const text = fallbacks.find((each) => isRightWithoutSteps(file, each)) ?? fallbacks.at(-1);
+    return { ...(text && { text }), steps: 0, notes: [describeCopy(locate(line), reason)] };
+  };
   const error = found.find(({ severity }) => severity === 'error');
   if (error !== undefined) return copy(error.span.line, error.message);
   // A block that only the runner finds would lack `risk=unknown`.
@@ -103,7 +111,9 @@ function checked(file: string, page: ImportedPage & Conversion): Conversion {
     );
   const stuck = found
     .filter(({ code }) => notedCodes.includes(code))
-    .map(({ span, message }): ImportNote => ({ line: locate(span.line), message }));
+    .map(
+      ({ span, message }): ImportNote => ({ line: locate(span.line), message, isSuggestion: true }),
+    );
   return { ...page, notes: [...page.notes, ...stuck] };
 }
 

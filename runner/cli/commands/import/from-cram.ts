@@ -1,6 +1,7 @@
 // Tests of cram, prysk and dune: commands indented by two with their output, and prose between them.
 import { convertCramProse } from './cram-prose.ts';
 import { readExpectedLine } from './expected-line.ts';
+import { writeFacts } from './front-matter.ts';
 import { harnessNotes } from './harness.ts';
 import {
   type Exchange,
@@ -8,7 +9,6 @@ import {
   type ImportNote,
   quoteYaml,
   transcript,
-  writeFacts,
 } from './page.ts';
 
 export function fromCram(source: string, name: string): ImportedPage {
@@ -35,7 +35,7 @@ export function fromCram(source: string, name: string): ImportedPage {
   const text = [
     '---',
     `title: ${quoteYaml(name)}`,
-    ...writeFacts(false),
+    ...writeFacts({}),
     '---',
     '',
     '## Steps',

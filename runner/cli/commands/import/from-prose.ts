@@ -1,6 +1,7 @@
 // Shell blocks that were written for people, not for a tool: they have placeholders, often leave out the output, and
 // may hold something other than commands.
 import { certainlyOnlyReads } from '../../../page/check/changes/certain-reads.ts';
+import { commonProgram } from '../../../page/check/loose-ends.ts';
 import { readCommands } from '../../../page/check/shell/commands.ts';
 import { entersShell, leavesShell, worksFromAnyHost } from './hosts.ts';
 import { indentOf } from './lines.ts';
@@ -93,7 +94,8 @@ function writeCommand(shown: Shown, { info }: Block, context: ProseContext): Con
     context.restraint ??
     (template === undefined ? undefined : restrainTemplate(script, template)) ??
     restrainRemote(script, risk === readOnlyRisk, isElsewhere);
-  if (restraint !== undefined) notes.push({ line: shown.line, message: restraint.note });
+  if (restraint !== undefined)
+    notes.push({ line: shown.line, message: restraint.note, isSuggestion: true });
   if (entersShell(script)) shells.open++;
   if (leavesShell(script) && shells.open > 0) shells.open--;
 
@@ -113,6 +115,21 @@ function writeCommand(shown: Shown, { info }: Block, context: ProseContext): Con
 function chooseRisk(script: string, isElsewhere: boolean): string {
   const isSafe = certainlyOnlyReads(script) && (isElsewhere || worksFromAnyHost(script));
   return isSafe ? readOnlyRisk : unknownRisk;
+}
+
+/** Whether a block without a language has only calls of programs that operators commonly use, and filters behind them. */
+export function callsKnownPrograms(content: readonly string[]): boolean {
+  const commands = readCommands(new Placeholders('').replace(content).lines.join('\n'));
+  const calls = commands.filter(
+    ({ words: [first], isPipedFrom }) => first && first.text !== 'export' && !isPipedFrom,
+  );
+  // Output has columns, and a list of names has no arguments.
+  return (
+    isComplete(content) &&
+    calls.length > 0 &&
+    calls.every(({ words }) => words.length > 1 && commonProgram.test(words[0]?.text ?? '')) &&
+    !content.some((text) => /^\s*[\w-]+ {2,}\S/.test(text))
+  );
 }
 
 /** Tables, logs, YAML, queries and the prompts of other shells are often valid shell syntax, but name no program. */

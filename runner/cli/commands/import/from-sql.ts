@@ -22,7 +22,7 @@ export function fromSql(block: Block, context: ProseContext): Converted {
   if (!isComplete(written)) {
     const message =
       'this block does not look like complete SQL for one server, so it is not a step: make it `sql risk=…` if it is one';
-    notes.push({ line, message });
+    notes.push({ line, message, isSuggestion: true });
     return { lines: [`${fence}text`, ...content, fence], steps: 0 };
   }
   const { code, left } = placeholders.replaceInSql(written);
@@ -35,7 +35,7 @@ export function fromSql(block: Block, context: ProseContext): Converted {
           word: 'skip="has an unfilled template"',
           note: `\`${template}\` is an unfilled template, so this step does not run: write it as \`:'NAME'\`, and remove \`skip=\``,
         });
-  if (restraint !== undefined) notes.push({ line, message: restraint.note });
+  if (restraint !== undefined) notes.push({ line, message: restraint.note, isSuggestion: true });
   const risk = statedRisk(info) ?? (isPlainQuery(code) ? readOnlyRisk : unknownRisk);
   const words = ['sql', risk, restraint?.word ?? []].flat().join(' ');
   const example = output.some((text) => text.trim() !== '')

@@ -1,8 +1,12 @@
 // The front matter of an imported Markdown page: its own, plus what a runbook and Starlight need.
+import { slug } from 'github-slugger';
 import { stringify } from 'yaml';
+import { importedTag } from '../../../model/imported.ts';
 import { foreignFrontMatter } from '../../../page/parse/foreign-front-matter.ts';
+import { runbookFactsSchema } from '../../../page/parse/front-matter.ts';
 import { textOf } from '../../../page/parse/markdown.ts';
-import { joinLines, type Line, parseBody, splitSource } from './lines.ts';
+import { nameKey } from '../../../project/alerts/alert-name.ts';
+import { joinLines, type Line, parseBody, rangeOf, replaceLine, splitSource } from './lines.ts';
 import { type ImportNote, quoteYaml } from './page.ts';
 
 export interface SplitPage {
@@ -83,6 +87,37 @@ function readHeading(body: readonly Line[]): string | undefined {
   return heading && textOf(heading).replaceAll('\n', ' ').trim();
 }
 
+/** Returns the key `runbook`. It has only what the page says itself, because the site shows it to readers as facts. */
+export function writeFacts(found: object): readonly string[] {
+  const lines = [`tags: [${importedTag}]`, ...yamlLines(found)];
+  return ['runbook:', ...lines.map((line) => `  ${line}`)];
+}
+
+/** Returns the owner and the last review, from the keys that other generators have for them. */
+export function readUpkeep(own: readonly string[]): { owner?: string; reviewed?: string } {
+  const data = readData(own);
+  const owner = [data['owner'], data['owner_slack']].find(isText);
+  const reviewed = [data['reviewed'], data['last_reviewed'], data['last_reviewed_on']].find(
+    (day) => day !== undefined && runbookFactsSchema.safeParse({ reviewed: day }).success,
+  );
+  return {
+    ...(typeof owner === 'string' && { owner }),
+    ...(typeof reviewed === 'string' && { reviewed }),
+  };
+}
+
+/** Starlight prints the title itself. The heading that repeats it leaves its anchor, to which other pages may link. */
+export function removeTitle(body: readonly Line[], title: string): readonly Line[] {
+  const heading = parseBody(body).children.find((node) => node.type === 'heading');
+  if (heading?.depth !== 1 || nameKey(textOf(heading)) !== nameKey(title)) return body;
+  const { start, end } = rangeOf(heading);
+  // Without an empty line, the text below would be a part of the HTML.
+  const texts = [`<a id="${slug(textOf(heading))}"></a>`, ...(body[end]?.text.trim() ? [''] : [])];
+  const above = body[start - 1]?.text.trim() ? [''] : [];
+  const anchor = replaceLine(body[start] as Line, [...above, ...texts]);
+  return body.toSpliced(start, end - start, ...anchor);
+}
+
 /** Puts the front matter above the body. `hadOne`: the body already begins as it did below front matter. */
 export function joinPage(
   frontMatter: readonly string[],
@@ -93,6 +128,6 @@ export function joinPage(
   return [...above.map((text) => ({ text, origin: 1 })), ...body];
 }
 
-export function yamlLines(value: object): readonly string[] {
+function yamlLines(value: object): readonly string[] {
   return Object.keys(value).length === 0 ? [] : stringify(value).trimEnd().split('\n');
 }

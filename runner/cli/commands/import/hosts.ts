@@ -1,9 +1,13 @@
 // Tells from a command whether it matters on which host it runs.
+import { cloudTools } from '../../../page/check/changes/cloud-reads.ts';
 import { readCommands, type ShellCommand } from '../../../page/check/shell/commands.ts';
 import { programOf, readOptions } from '../../../page/check/shell/program.ts';
 
 /** The programs that name their target, or need none. Any other may read or change the host that it runs on. */
-const portable = new Set(['echo', 'export', 'helm', 'kubectl', 'oc', 'printf', 'scp', 'ssh']);
+const portable = new Set([
+  ...['echo', 'export', 'kubectl', 'oc', 'printf', 'scp', 'ssh'],
+  ...cloudTools.keys(),
+]);
 
 /** Matches a file that describes the host, such as `/proc/mdstat`. */
 const hostFile = /^\/(?:proc|sys|var\/log)\//;

@@ -1,10 +1,11 @@
 // What all importers build: a page in this format, and notes about what is not the same any more.
-import { importedTag, unwrittenRollback } from '../../../model/imported.ts';
 
 export interface ImportNote {
   /** Line of the original file. */
   readonly line: number;
   readonly message: string;
+  /** The page is right for its readers as it is, and the note only says how to test more of it. */
+  readonly isSuggestion?: true;
 }
 
 export interface ImportedPage {
@@ -107,18 +108,6 @@ export function literalLine(text: string): string {
 /** `<` begins a placeholder, and backslashes in front of it count. */
 export function escapeBrackets(text: string): string {
   return text.replaceAll(/(\\*)</g, (_all, slashes: string) => `${slashes}${slashes}\\<`);
-}
-
-/** Returns the front matter that only the page's author can correct. */
-export function writeFacts(onlyReads: boolean): readonly string[] {
-  return [
-    'runbook:',
-    `  risk: ${onlyReads ? 'low' : 'medium'}`,
-    '  duration: 10m',
-    '  prerequisites: []',
-    `  rollback: ${onlyReads ? 'Nothing to undo.' : unwrittenRollback}`,
-    `  tags: [${importedTag}]`,
-  ];
 }
 
 export function quoteYaml(text: string): string {

@@ -5,7 +5,6 @@ import { readSqlScript } from '../../../page/sql/script.ts';
 
 export interface ImportedParameter {
   readonly description: string;
-  readonly example: string;
   readonly label?: string;
   readonly withoutPort?: true;
   readonly type?: 'secret';
@@ -15,10 +14,6 @@ export interface ImportedParameter {
 export function describeParameter(name: string, words: string): ImportedParameter {
   return {
     description: `The value for ${words}.`,
-    example: name
-      .replace(/^GIVEN_/, '')
-      .toLowerCase()
-      .replaceAll('_', '-'),
     ...(/(?:PASSWORD|TOKEN|API_KEY)$/.test(name) && { type: 'secret' }),
   };
 }

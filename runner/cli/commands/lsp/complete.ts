@@ -17,7 +17,7 @@ export function complete(
 ): CompletionItem[] {
   const before = (lines[line] ?? '').slice(0, character);
   const [, info] =
-    /^[ \t>]*(?:`{3,}|~{3,})[ \t]*((?:bash|sh|console|sql|python|py|js|javascript|node)\b.*)$/.exec(
+    /^[ \t>]*(?:`{3,}|~{3,})[ \t]*((?:bash|sh|shell|console|sql|python|py|js|javascript|node)\b.*)$/.exec(
       before,
     ) ?? [];
   if (info !== undefined) return completeInfo(info);

@@ -5,6 +5,7 @@ import { readCommands, type ShellCommand } from '../shell/commands.ts';
 import { optionsOf } from '../shell/known-options.ts';
 import { readOptions } from '../shell/program.ts';
 import type { ShellWord } from '../shell/word.ts';
+import { cloudTools, isCloudRead } from './cloud-reads.ts';
 import { mayExposeOrBlock } from './exposures.ts';
 import { writesFile } from './only-reads.ts';
 import { isPlainQuery } from './plain-query.ts';
@@ -73,6 +74,7 @@ function isSafe({ words, assignments, redirections, isPipedFrom }: ShellCommand)
   if (Object.hasOwn(fixedForms, name)) return fixedForms[name]?.test(line) === true;
   if (Object.hasOwn(filters, name)) return isSafeFilter(name, args, isPipedFrom);
   if (name === 'kubectl' || name === 'oc') return isSafeKubectl(args);
+  if (cloudTools.has(name)) return isCloudRead(name, args);
   if (name === 'psql') return isSafePsql(args);
   if (name === 'journalctl') return isSafeJournal(args);
   // A filter of jq can also read the environment and other files.

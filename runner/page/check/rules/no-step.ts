@@ -1,4 +1,5 @@
 import { isImported } from '../../../model/imported.ts';
+import { isOnlyToRead } from '../../../model/only-to-read.ts';
 import { type CheckedPage, lineSpan, mainSteps, type Violation } from '../rule.ts';
 
 /** A runbook without steps would pass without checking anything. */
@@ -8,6 +9,7 @@ export function* noStep({ runbook, lines }: CheckedPage): Iterable<Violation> {
   if (steps.some((step) => step.skipReason === undefined)) return;
   // `import` skips the steps that it cannot place, and a diagnosis shows them to a person.
   if (steps.length > 0 && isImported(runbook)) return;
+  if (isOnlyToRead(runbook)) return;
   yield {
     code: 'check/no-step',
     span: lineSpan(lines, 1),
@@ -15,6 +17,9 @@ export function* noStep({ runbook, lines }: CheckedPage): Iterable<Violation> {
       steps.length === 0
         ? 'Unexpected runbook without a step, expected a `bash` or `sh` block'
         : 'Unexpected runbook whose steps are all skipped, expected one that runs',
-    hint: 'a page that only explains has no `runbook:` key',
+    hint:
+      steps.length === 0
+        ? 'if the page only explains, write `runbook: { owner: NAME }`, or remove the key'
+        : 'a page that only explains has no `runbook:` key',
   };
 }

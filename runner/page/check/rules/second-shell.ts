@@ -52,8 +52,12 @@ function openValues({ runbook, sections }: Runbook): ReadonlyMap<string, 'parame
 
 /** A pattern such as `.+` or `\S+` is no protection. */
 export function allowsCommands(parameter: Parameter): boolean {
-  const { example } = parameter;
+  const { example, pattern, default: usual } = parameter;
+  const lacksExample = example === '' && usual === undefined;
+  // Without a value that fits the pattern, it cannot be probed.
+  if (lacksExample && pattern !== undefined) return true;
+  const value = lacksExample ? 'plain-text' : example;
   return [';id', '$(id)', '`id`', '|id', '&id', '\nid']
-    .flatMap((command) => [example + command, example + command + example])
-    .some((value) => wantedInstead(parameter, value) === undefined);
+    .flatMap((command) => [value + command, value + command + value])
+    .some((probe) => wantedInstead(parameter, probe) === undefined);
 }

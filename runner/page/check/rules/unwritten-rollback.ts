@@ -1,7 +1,8 @@
-import { unwrittenRollback as placeholder } from '../../../model/imported.ts';
 import { type CheckedPage, lineSpan, type Violation } from '../rule.ts';
 
-/** The site publishes the rollback, so the sentence that `import` has put there must be replaced. */
+const placeholder = 'Describe here how to undo the changes.';
+
+/** The site publishes the rollback, so the sentence that `import` of release 0.4 has put there must be replaced. */
 export function* unwrittenRollback({ runbook, lines }: CheckedPage): Iterable<Violation> {
   if (runbook.runbook?.rollback !== placeholder) return;
   const index = lines.findIndex((text) => /\brollback["']?:/.test(text));

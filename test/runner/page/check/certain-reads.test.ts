@@ -1,5 +1,8 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { certainlyOnlyReads } from '../../../../runner/page/check/changes/certain-reads.ts';
+import { cloudTools } from '../../../../runner/page/check/changes/cloud-reads.ts';
 
 test.each([
   'kubectl events --for "pod/$POD" --types Warning | tail -n 8',
@@ -12,11 +15,27 @@ test.each([
   'kubectl get node db-1 -o yaml',
   "kubectl get pods -o jsonpath='{.items[0].metadata.name}'",
   'df -h /var && cat /proc/meminfo',
+  'aws --region eu-west-1 rds describe-db-instances --db-instance-identifier "$DB" | jq .',
+  'gcloud --project=shop compute instances list --filter status=RUNNING',
+  'az aks show -g shop -n main -o table',
+  'helm -n shop history cart',
 ])('`%s` may run unattended', (code) => {
   expect(certainlyOnlyReads(code)).toBe(true);
 });
 
 test.each([
+  'aws ecr get-login-password',
+  'aws ec2 describe-vpn-connections',
+  'aws lambda list-functions',
+  'aws rds "$VERB" --region eu-west-1',
+  'aws --profile s3 ls',
+  'aws s3 ls --debug',
+  'aws s3 ls --endpoint-url https://other.example',
+  'aws ec2 describe-instances --filters file://filters.json',
+  'gcloud compute instances list --format json',
+  'az aks show --name @name.txt',
+  'helm get values cart',
+  'helm status cart',
   'kubectl get secret db -o yaml',
   'kubectl get pods,Secrets',
   'kubectl get "$KIND" db -o yaml',
@@ -60,4 +79,12 @@ test.each([
   'ssh db-1 ls',
 ])('`%s` is in doubt', (code) => {
   expect(certainlyOnlyReads(code)).toBe(false);
+});
+
+test('the reference lists exactly the subcommands of cloud tools that count as reads', () => {
+  const path = join(import.meta.dirname, '../../../../content/reference/import-rules.md');
+  for (const [name, { subcommands }] of cloudTools) {
+    const list = subcommands.map((each) => `\`${each}\``).join(', ');
+    expect(readFileSync(path, 'utf8')).toContain(`| \`${name}\` | ${list} |`);
+  }
 });

@@ -110,8 +110,8 @@ describe('blocks below a step', () => {
       '13:1 Unexpected second regex expectation of a step, expected one',
     ],
     [
-      `\nWords.\n\n${block('text expect', 'a')}`,
-      '12:1 Unexpected expectation, expected it directly below a step',
+      `\n- Words\n\n${block('text expect', 'a')}`,
+      '12:1 Unexpected expectation, expected it below a step, with at most some sentences between them',
     ],
   ])('%j is complained about', (below, complaint) => {
     expect(complaintsAbout(block('bash', 'a') + below)).toEqual([complaint]);
@@ -189,7 +189,7 @@ describe('front matter', () => {
 
   test('with a wrong form is refused with the expected form', () => {
     expect(parse('  parameters: [NODE]\n').diagnostics.map(({ message }) => message)).toEqual([
-      'Unexpected value `[NODE]` of `runbook.parameters`, expected names of shell variables, each with `description` and `example`',
+      'Unexpected value `[NODE]` of `runbook.parameters`, expected names of shell variables, each with a `description`',
     ]);
     expect(
       parse('  parameters:\n    NODE: node-1\n').diagnostics.map(({ message, span }) => [
@@ -199,7 +199,7 @@ describe('front matter', () => {
     ).toEqual([
       [
         8,
-        'Unexpected value `node-1` of `runbook.parameters.NODE`, expected `description` and `example` at least',
+        'Unexpected value `node-1` of `runbook.parameters.NODE`, expected a `description` at least',
       ],
     ]);
   });

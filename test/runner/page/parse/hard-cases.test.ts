@@ -129,9 +129,6 @@ describe('the words behind a language', () => {
   });
 
   test.each([
-    'Bash',
-    'BASH',
-    'shell',
     'shellsession',
     'shell-session',
     'zsh',
@@ -163,16 +160,20 @@ describe('what only looks like an annotation', () => {
 
   test('an expectation that is not followed or preceded by its step', () => {
     expect(complaintsAbout(block('text expect', 'a') + block('bash', 'b'))).toEqual([
-      '5:1 Unexpected expectation, expected it directly below a step',
+      '5:1 Unexpected expectation, expected it below a step, with at most some sentences between them',
     ]);
     expect(
       complaintsAbout(`${block('bash', 'b')}<!-- x -->\n\n${block('text expect', 'a')}`),
-    ).toEqual(['11:1 Unexpected expectation, expected it directly below a step']);
+    ).toEqual([
+      '11:1 Unexpected expectation, expected it below a step, with at most some sentences between them',
+    ]);
     expect(
       complaintsAbout(
         `${block('bash', 'b')}- ${block('text expect', 'a').replaceAll('\n', '\n  ')}`,
       ),
-    ).toEqual(['9:3 Unexpected expectation, expected it directly below a step']);
+    ).toEqual([
+      '9:3 Unexpected expectation, expected it below a step, with at most some sentences between them',
+    ]);
   });
 });
 

@@ -76,9 +76,9 @@ function convertLines(body: readonly Line[]): readonly Line[] {
   });
 }
 
-/** The start of a shortcode, tag, component or snippet, as in `{{< toc >}}`, `{% include a.html %}` or `<DocCardList />`. */
+/** The start of a shortcode, tag, component or snippet, as in `{{< toc >}}`, `{% include a.html %}`, `<%= partial 'a' %>` or `<DocCardList />`. */
 const leftover =
-  /\{\{[<%] *([a-z][\w-]*)|\{% *(?!end|raw)([a-z]\w*)|^\s*<([A-Z][a-z]\w*)(?: +\w+=| *\/>)|^\s*(--8<--)/;
+  /\{\{[<%] *([a-z][\w-]*)|\{% *(?!end|raw)([a-z]\w*)|^\s*<([A-Z][a-z]\w*)(?: +\w+=| *\/>)|^\s*(--8<--)|(?<!`)<%[=-]? *(?!end\b)([a-z][\w.]*)/;
 
 /** Returns the lines that still need their own site generator, with the name of what they call. */
 export function listLeftovers(body: readonly Line[]): readonly (readonly [Line, string])[] {

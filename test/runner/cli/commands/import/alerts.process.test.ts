@@ -90,19 +90,17 @@ test('on a page that its team has made its own, an empty search is a failed chec
 
 test('a page without steps gets a title and its links, and is found for its alert', async () => {
   expect(readFileSync(join(root, 'docs/CartQuiet.md'), 'utf8')).toBe(
-    '---\ntitle: CartQuiet\n---\n\n# CartQuiet\n\nRead [the other page](./CartStuck.md).\n',
+    '---\ntitle: CartQuiet\nrunbook:\n  tags: [imported]\n  alerts:\n    - CartQuiet\n---\n\n<a id="cartquiet"></a>\n\nRead [the other page](./CartStuck.md).\n',
   );
   expect((await diagnose('CartQuiet')).stderr).toContain('read https://sre.example/cartquiet/');
 });
 
-test('`check` asks only about the change and its rollback, and a baseline excuses that once', async () => {
-  const { stdout } = await runCli(root, ['check', 'docs', '--json']);
-  expect(JSON.parse(stdout).diagnostics).toMatchObject([
-    { code: 'check/unwritten-rollback' },
-    { code: 'check/unknown-risk' },
-  ]);
+test('`check` suggests only a risk for the change, and a baseline excuses that once', async () => {
+  const { stdout } = await runCli(root, ['check', 'docs', '--tag', 'imported', '--json']);
+  expect(JSON.parse(stdout).diagnostics).toMatchObject([{ code: 'check/unknown-risk' }]);
   writeFileSync(join(root, 'known.json'), stdout);
-  const check = () => runCli(root, ['check', 'docs', '--strict', '--baseline', 'known.json']);
+  const check = () =>
+    runCli(root, ['check', 'docs', '--tag', 'imported', '--strict', '--baseline', 'known.json']);
   expect((await check()).exitCode).toBe(0);
   const page = join(root, 'docs/CartStuck.md');
   writeFileSync(page, `${readFileSync(page, 'utf8')}\n\`\`\`bash risk=unknown\nreboot\n\`\`\`\n`);

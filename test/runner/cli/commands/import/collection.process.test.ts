@@ -17,9 +17,9 @@ async function imported(pages: Record<string, string>) {
 
 test('folders stay, other files are copied, and pages that need a person are listed', async () => {
   const same = {
-    'a/index.md': '\uFEFF---\r\ntitle: Only prose\r\n---\r\n',
-    'a/graph.svg': '<svg/>',
-    'b/index.md': `---\ntitle: Pods\n---\n${block('text', 'NAME  READY\ndb-0  1/1')}`,
+    'a/index.md': '\uFEFF---\r\ntitle: Only prose\r\nrunbook: { owner: Us }\r\n---\r\n',
+    'a/graph.svg': '<svg viewBox="0 0 4 3"/>',
+    'b/pods.txt': 'NAME  READY\ndb-0  1/1',
   };
   const page = `+++\nweight = 2\n+++\n# DiskFull\n\n> ~~~sh\n> $ df <value of mount label from alert>\n> ~~~\n`;
   const { stderr, read } = await imported({ ...same, 'b/disk-full.md': page });
@@ -53,16 +53,18 @@ a`;
   );
 });
 
-test('the notes of a large collection fit on a screen, and a file has all of them', async () => {
+test('the notes of a large collection fit on a screen, and files have all of them', async () => {
   const page = `See [this](gone.md).\n\n${block('sh', 'ssh db-1')}${block('sh', 'NAME  AGE')}`;
   const names = Array.from({ length: 30 }, (_, index) => `page-${index}.md`);
   const { stdout, stderr, read } = await imported(
     Object.fromEntries(names.map((name) => [name, page])),
   );
   expect(`${stderr}${stdout}`.split('\n').length).toBeLessThanOrEqual(24);
-  expect(stderr.match(/and 29 more of this kind/g)).toHaveLength(3);
-  expect(stdout).toContain('30 pages, listed in new/_import-notes.txt');
-  expect(read('new/_import-notes.txt').trimEnd().split('\n')).toHaveLength(90);
+  expect(stderr.match(/and 29 more of this kind/g)).toHaveLength(1);
+  expect(stderr).toContain('new/_import-notes.txt lists 30 notes');
+  expect(read('new/_import-notes.txt').trimEnd().split('\n')).toHaveLength(30);
+  expect(stderr).toContain('new/_import-suggestions.txt lists 60 suggestions');
+  expect(read('new/_import-suggestions.txt').trimEnd().split('\n')).toHaveLength(60);
 });
 
 test('a page still runs when its steps state their risks, and `check` says what is left to do', async () => {
@@ -70,9 +72,8 @@ test('a page still runs when its steps state their risks, and `check` says what 
   const page = read('new/mark.md').replace('risk=unknown', 'risk=mutating');
   writeFileSync(join(cwd, 'new/mark.md'), page);
   expect(await runCli(cwd, ['run', 'new'])).toMatchObject({ exitCode: 0 });
-  const { stdout } = await runCli(cwd, ['check', 'new', '--json']);
+  const { stdout } = await runCli(cwd, ['check', 'new/mark.md', '--json']);
   expect(JSON.parse(stdout).diagnostics).toMatchObject([
-    { code: 'check/unwritten-rollback', severity: 'warning' },
     { code: 'check/unverified-change', severity: 'warning', hint: expect.any(String) },
   ]);
 });

@@ -73,12 +73,16 @@ test.for([
 
 test('front matter that Starlight refuses becomes a comment, and the title stays text', () => {
   const { text } = importPage('---\ntitle: 3.10\ntemplate: home.html\nweight: 2\n---\n');
-  expect(text).toBe("---\ntitle: '3.10'\n# template: home.html\nweight: 2\n---\n");
+  expect(text).toBe(
+    "---\ntitle: '3.10'\n# template: home.html\nweight: 2\nrunbook:\n  tags: [imported]\n---\n",
+  );
 });
 
 test('a page that cannot be a runbook gets its title, and the note names the line', () => {
   const { text, steps, notes } = importPage('# Odd\n\nText\n        ```sh\n\n```sh\nls\n```\n');
-  expect(text).toMatch(/^---\ntitle: Odd\n---\n/);
+  expect(text).toMatch(
+    /^---\ntitle: Odd\nrunbook:\n {2}tags: \[imported\]\n {2}run: marked\n---\n/,
+  );
   expect(steps).toBe(0);
   expect(notes).toMatchObject([{ line: 4, message: expect.stringContaining('not converted') }]);
 });

@@ -37,7 +37,7 @@ test.for([
   ],
   [block('py {"name":"sum"}', 'print(1)'), 1, 'a `py` block does not run in a runbook'],
 ] as const)('a note says what is lost of %j', ([source, line, message]) => {
-  expect(fromMarkdown(source, 'page').notes).toEqual([{ line, message }]);
+  expect(fromMarkdown(source, 'page').notes).toMatchObject([{ line, message }]);
 });
 
 test('empty lines in the output of a cram test stay', () => {
