@@ -71,6 +71,7 @@ export { findDeadLinks } from './project/alerts/dead-links.ts';
 export type { AlertRule } from './project/alerts/rule-file.ts';
 export { configPaths, loadConfig } from './project/config/config.ts';
 export type { RunbookConfig } from './project/config/runbook-config.ts';
+export { readChecks } from './project/results/read-checks.ts';
 export { type RunEnding, readResults, type TestResult } from './project/results/test-results.ts';
 export {
   type PreparedRuns,
@@ -92,6 +93,7 @@ export type { CarriedRun } from './results/record/carry-over.ts';
 export {
   isRecordedPass,
   type PastResult,
+  type RecordedCheck,
   type RecordedRun,
   type RecordedStep,
 } from './results/record/format.ts';

@@ -327,6 +327,9 @@
   unnoticed; Slack webhook returns 404; alerting broken; metrics stopped updating; telemetry lost; dashboard shows N/A;
   node was down and no alert came; graphs are all blank; Prometheus can't scrape the nodes; not receiving pages;
   Alertmanager isn't sending anything; Grafana stopped showing metrics
+/operations/production-validation/check-the-runbooks/: >-
+  do these pages work on our cluster; try all runbooks without changing anything; does the on-call account have the
+  permissions for the runbooks
 /operations/monitoring/post-diagnoses/: >-
   Slack bot; ChatOps; send findings to a channel; Teams integration; Mattermost; Discord; enrich alerts; auto triage;
   run a runbook when an alert fires; set up the webhook; doctor output in chat; attach diagnostics to notifications;
@@ -472,6 +475,9 @@
   root or sudo; run the tests in Docker or Podman; run on macOS; privileged container
 /guides/set-up-ci/: >-
   test pages in a pull request; shard the tests over parallel jobs; exit codes of a run; pre-commit hook; workflow file
+/guides/check-a-target/: >-
+  run read-only steps on staging every night; pages for a cloud that no fixture can start; --read-only;
+  checkParameters; init --nightly
 /guides/starlight-plugin/: >-
   add the plugin to our Astro site; translate a page; site in another language; publish our own runbooks; preview my
   page; build the docs; deploy the documentation

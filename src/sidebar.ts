@@ -71,7 +71,7 @@ export function sidebar(root: string) {
     folded('Other ways to begin', take('existing-runbooks standard-alerts kubernetes')),
   ];
   const ownersOfCi = [
-    ...take('set-up-ci starlight-plugin'),
+    ...take('set-up-ci check-a-target starlight-plugin'),
     { label: 'Status of the runbooks', link: '/status/' },
   ];
   const reference = [

@@ -5,6 +5,7 @@ declare module 'virtual:runbooks/settings' {
 
 declare module 'virtual:runbooks/record' {
   export const results: readonly import('../runner/index.ts').TestResult[];
+  export const checks: readonly import('../runner/index.ts').RecordedCheck[];
 }
 
 declare module 'virtual:runbooks/components' {

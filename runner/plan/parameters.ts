@@ -23,6 +23,8 @@ export interface ParameterSources {
   readonly labels?: Readonly<Record<string, string>>;
   /** Labels in which the alerts of one notification differ. */
   readonly disputedLabels?: readonly string[];
+  /** Values that the target supplies. */
+  readonly supplied?: Readonly<Record<string, string>>;
 }
 
 export interface SettledParameters {
@@ -31,7 +33,7 @@ export interface SettledParameters {
   readonly problems: readonly PlanProblem[];
 }
 
-/** Precedence: caller, alert, fixture, default. */
+/** Precedence: caller, alert, target or fixture, default. */
 export function settleParameters(
   runbook: Runbook,
   fixture: Runbook | undefined,
@@ -43,7 +45,7 @@ export function settleParameters(
   for (const parameter of runbook.runbook?.parameters ?? []) {
     const { name } = parameter;
     const fromFixture = captured.has(name);
-    const value = givenValue(parameter, sources) ?? (fromFixture ? undefined : parameter.default);
+    const value = findValue(parameter, sources) ?? (fromFixture ? undefined : parameter.default);
     if (value === undefined) {
       if (!fromFixture && !isOnlyForSkippedSteps(name, runbook, fixture))
         problems.push(missing(parameter, runbook.file));
@@ -94,6 +96,22 @@ export function undeclaredParameters(
     runbooks.flatMap(({ runbook }) => (runbook?.parameters ?? []).map(({ name }) => name)),
   );
   return names.filter((name) => !declared.has(name));
+}
+
+/** Returns the value that the caller, the alert or the target has for a parameter. */
+export function findValue(parameter: Parameter, sources: ParameterSources): string | undefined {
+  return givenValue(parameter, sources) ?? findSuppliedValue(parameter, sources);
+}
+
+/** Returns the target's value, unless the caller or the alert has a say. Alerts that differ leave the choice to the caller. */
+export function findSuppliedValue(
+  parameter: Parameter,
+  sources: ParameterSources,
+): string | undefined {
+  const { supplied = {}, disputedLabels = [] } = sources;
+  const isDisputed = parameter.label !== undefined && disputedLabels.includes(parameter.label);
+  const isOpen = givenValue(parameter, sources) === undefined && !isDisputed;
+  return isOpen ? supplied[parameter.name] : undefined;
 }
 
 function givenValue(

@@ -6,7 +6,12 @@ import type { Runbook } from '../model/runbook.ts';
 import { withChosenTabs } from './chosen-tabs.ts';
 import type { Library } from './library.ts';
 import { type Course, liveCourse } from './live-steps.ts';
-import { type PlanProblem, selectAlertValues, settleParameters } from './parameters.ts';
+import {
+  findSuppliedValue,
+  type PlanProblem,
+  selectAlertValues,
+  settleParameters,
+} from './parameters.ts';
 import { ownCourse, planRoute } from './route.ts';
 import { secretNames } from './secrets.ts';
 import { withSeed } from './seed.ts';
@@ -19,6 +24,8 @@ export interface PlanOptions {
   readonly labels?: Readonly<Record<string, string>>;
   /** Labels in which the alerts of one notification differ. Default: none. */
   readonly disputedLabels?: readonly string[];
+  /** Values that the target supplies, below the labels and above the defaults. Default: none. */
+  readonly supplied?: Readonly<Record<string, string>>;
   /** Target to use instead of the page's fixture. Default: the fixture, or the local shell. */
   readonly target?: PlannedTarget;
   /** Whether a page without a fixture or a target may change this host. Default: only if the page says so. */
@@ -106,6 +113,7 @@ export function planRun(
     ...findRollbackStart(page, options),
     ...selectAlertValues(page, route, options),
     parameters: {
+      ...selectSuppliedForLinked(linked, options),
       ...givenForLinked(linked, options),
       ...(isLive && givenVariables(page, options)),
       ...settleParameters(page, around, options).values,
@@ -152,6 +160,19 @@ function givenForLinked(
 ): Plan['parameters'] {
   const names = linked.flatMap(({ runbook }) => runbook?.parameters ?? []).map(({ name }) => name);
   return Object.fromEntries(Object.entries(given).filter(([name]) => names.includes(name)));
+}
+
+/** A value of the run would overrule the label of a linked page, so the target's is left out if any of them has that label. */
+function selectSuppliedForLinked(
+  linked: readonly Runbook[],
+  options: PlanOptions,
+): Plan['parameters'] {
+  const parameters = linked.flatMap(({ runbook }) => runbook?.parameters ?? []);
+  const supplied = Object.entries(options.supplied ?? {}).filter(([name]) => {
+    const same = parameters.filter((parameter) => parameter.name === name);
+    return same.length > 0 && same.every((each) => findSuppliedValue(each, options) !== undefined);
+  });
+  return Object.fromEntries(supplied);
 }
 
 function courseOf(

@@ -19,6 +19,7 @@ export const guides = [
   'guides/standard-alerts',
   'guides/kubernetes',
   'guides/set-up-ci',
+  'guides/check-a-target',
   'guides/starlight-plugin',
   'guides/step-through',
   'guides/read-the-evidence',

@@ -66,7 +66,7 @@ const opsLayers = [
 /** The folders of `runner/`, from the top. Each may import those that follow it. */
 const runnerLayers = [
   'cli',
-  'incident/diagnose',
+  'incident/(?:check|diagnose)',
   'engine',
   'incident/(?:live|log|screens)',
   'project',

@@ -2,11 +2,12 @@
 
 import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { results } from 'virtual:runbooks/record';
+import { checks, results } from 'virtual:runbooks/record';
 import { settings } from 'virtual:runbooks/settings';
 import {
   allSteps,
   compareTranslation,
+  digestSteps,
   findOriginal,
   parseRunbook,
   type Runbook,
@@ -59,6 +60,14 @@ export function findTests(file: string) {
     summarizePage(results, { ...runbook, file: relative(configFolder, absolute) });
   summaries.set(tested, summary);
   return { tested, original, differs, summary };
+}
+
+/** Returns the last read-only check of a page on each target. `file` is relative to the project. */
+export function findChecks(file: string) {
+  const { absolute, runbook } = readPage(findTests(file).tested);
+  return checks
+    .filter(({ checked }) => checked === relative(configFolder, absolute))
+    .map((check) => ({ ...check, isEdited: check.digest !== digestSteps(runbook) }));
 }
 
 /** A runbook as the runner reads it; another YAML parser would turn `007` into 7. `file` is relative to the project. */

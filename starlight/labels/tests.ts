@@ -62,6 +62,9 @@ export const testLabels = {
   'tests.day': 'on {{day}}',
   'tests.days': 'between {{first}} and {{last}}',
   'tests.system': 'a test system',
+  'tests.fixture': '“{{title}}”',
+  'tests.namedSystem': '{{system}} ({{fixtures}})',
+  'tests.noFixture': 'the host that ran them, without a fixture',
   'tests.where': 'against {{system}}',
   'tests.whereHosts': 'against {{system}} {{hosts}}',
   'tests.causes_one': 'One test is a cause of its alert: {{ends}}.',
@@ -75,6 +78,22 @@ export const testLabels = {
   'tests.unchecked_one': 'In one run, a check for harm could not be made.',
   'tests.unchecked_other': 'In {{count}} runs, a check for harm could not be made.',
   'tests.untested': 'not tested',
+  'check.ran_one': '{{ran}} of 1 step ran on {{target}} on {{day}}, in a check that only reads.',
+  'check.ran_other':
+    '{{ran}} of {{count}} steps ran on {{target}} on {{day}}, in a check that only reads.',
+  'check.failed': 'The command of step `{{step}}` failed there.',
+  'check.differs':
+    'Step `{{step}}` did not get the answer that this page expects, so the page or the system has changed.',
+  'check.unwell':
+    'Step `{{step}}` found a problem that this page is for, which says nothing against the page.',
+  'check.unclear':
+    'The page could not be judged, because {{target}} was unwell, gave an unknown answer, or was out of reach.',
+  'check.unproved_one': 'One more got an answer that proves nothing.',
+  'check.unproved_other': '{{count}} more got answers that prove nothing.',
+  'check.lacking': 'The check had no value for {{list}}.',
+  'check.edited': 'The steps have been edited since.',
+  'check.old': 'That check is old: it was more than {{days}} days ago.',
+  'check.link': 'A step did not work on {{target}}',
   'drill.worstOf': '{{time}}, worst of {{runs}} runs',
   'drill.failed': 'The drill failed: {{problems}} ({{when}}).',
   'drill.stopped': 'In a drill, it stopped {{delivered}} s after Prometheus did ({{when}}).',

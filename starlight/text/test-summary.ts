@@ -31,7 +31,10 @@ export function describePageTests(summary: PageSummary, { wording, system }: Set
   const result = t(sentences[verdict], {
     when: describeDays(runs, wording),
     where: t(hosts ? 'tests.whereHosts' : 'tests.where', {
-      system: system ?? t('tests.system'),
+      system: nameSystem(
+        summary.tests.filter((test) => test.runs.some((run) => runs.includes(run))),
+        { wording, system },
+      ),
       hosts,
     }),
   });
@@ -46,6 +49,28 @@ export function describePageTests(summary: PageSummary, { wording, system }: Set
   ]
     .filter(Boolean)
     .join(' ');
+}
+
+/** Names what tests have run against by the titles of their fixtures, so that a reader can tell a stub from the real thing. */
+export function nameSystem(tests: readonly TestResult[], { wording, system }: Setting): string {
+  const t = useLabels(testLabels, wording);
+  const fixtures = new Set(
+    tests.filter(({ runs }) => runs.length > 0).map(({ fixture }) => fixture),
+  );
+  const titles = [...fixtures].flatMap((title) => (title ? t('tests.fixture', { title }) : []));
+  const named =
+    system !== undefined && titles.length > 0
+      ? [t('tests.namedSystem', { system, fixtures: inList(titles, wording) })]
+      : titles;
+  const isUnknown = fixtures.has(undefined) && (system === undefined || titles.length === 0);
+  return inList(
+    [
+      ...named,
+      ...(isUnknown ? [system ?? t('tests.system')] : []),
+      ...(fixtures.has(null) ? [system ?? t('tests.noFixture')] : []),
+    ],
+    wording,
+  );
 }
 
 /** Names what the newest of the runs has tested. Empty if its record has no commit and no release. */

@@ -2,7 +2,7 @@
 // twice, so only a thread of its own sees the config, and all that it imports, as they are now.
 import { relative, resolve } from 'node:path';
 import { parentPort, workerData } from 'node:worker_threads';
-import { readResults } from '../../runner/index.ts';
+import { readChecks, readResults } from '../../runner/index.ts';
 import { publishResults } from '../data/published-output.ts';
 import type { Project } from '../project.ts';
 
@@ -14,9 +14,11 @@ export interface ResultsSource
 
 const { root, folder, configFolder, hasExamples, record }: ResultsSource = workerData;
 // The runner takes its paths from the config's folder, and the plugin's options from the project.
+const pattern = record && relative(configFolder, resolve(root, record));
 const results = await readResults(
   relative(configFolder, folder) || '.',
   { cwd: configFolder, env: process.env },
-  record && relative(configFolder, resolve(root, record)),
+  pattern,
 );
-parentPort?.postMessage(JSON.stringify(publishResults(results, hasExamples)));
+const checks = await readChecks(configFolder, pattern);
+parentPort?.postMessage(JSON.stringify({ results: publishResults(results, hasExamples), checks }));

@@ -76,7 +76,7 @@ export function virtualModules(options: Options, site: Site, results: ResultsRea
       if (id !== recordModule) return modules.get(id);
       // Judging happens here, because code that Vite has bundled cannot find the worker that runs jq.
       const json = await results.show();
-      return `export const results = JSON.parse(${JSON.stringify(json)});`;
+      return `export const { results, checks } = JSON.parse(${JSON.stringify(json)});`;
     },
   };
 }

@@ -65,6 +65,15 @@ test('a record outlives new prose and headings, and a new command takes only its
   expect(edited.examples).toEqual({ look: 'long', drain: '' });
 });
 
+test('a verdict names its fixture by the title, until that fixture is another', async () => {
+  const root = await runAll();
+  expect((await showPage(root, diskFile)).words).toContain('against “Nothing”.');
+  const path = join(root, 'src/content/_fixtures/none.md');
+  const real = readFileSync(path, 'utf8').replace('Nothing', 'The real cloud');
+  writeFileSync(path, real.replace('true', 'echo started'));
+  expect((await showPage(root, diskFile)).words).not.toContain('The real cloud');
+});
+
 test('a failure without a report outranks the committed pass, and names its step', async () => {
   const text = disk.replace(
     'echo 40 free',

@@ -41,7 +41,7 @@ export function pickFinding(diagnosis: Diagnosis): PostedFinding {
     .filter(({ phase, outcome }) => phase === 'steps' && outcome !== 'skip')
     .map((report) => readClue(report, diagnosis))
     .filter(({ line }) => line !== '');
-  const turns = run.outcome === 'pass' ? [] : clues.filter(leavesMainPath);
+  const turns = run.outcome === 'pass' ? [] : clues.filter(({ row }) => leavesMainPath(row));
   // A row that matches any output names no cause, so the headline comes from one that has matched a line.
   const main = turns.find(({ row }) => row?.when.kind === 'lines');
   // The second clue is where the diagnosis has ended. If that is the main one, it is where the page first turned off.
@@ -67,7 +67,7 @@ export function pickFinding(diagnosis: Diagnosis): PostedFinding {
 }
 
 /** A row that stays on the page's main path, such as "No problem found", is no finding. */
-function leavesMainPath({ row }: Clue): boolean {
+export function leavesMainPath(row: DecisionRow | undefined): boolean {
   if (row === undefined) return false;
   return row.action === 'remedy' || row.action === 'stop' || Boolean(row.link?.page);
 }

@@ -70,7 +70,7 @@ export class Inquiry {
       ...planRun(page, undefined, this.planning),
       ...(alertName !== undefined && { alertName }),
     };
-    refuseShellSyntax(this.plan);
+    refuseShellSyntax(this.plan, this.planning.supplied);
     refuseLabelsAsCode(this.plan, this.planning);
     this.incident = incident;
     this.#project = project;

@@ -1,16 +1,16 @@
 // Lets a diagnosis begin although the alert lacks a value that only a later step needs.
 import { allSteps } from '../../model/outline.ts';
-import { readLabel } from '../../model/parameter.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
 import { namesNeededBy } from '../../model/step-variables.ts';
+import { findValue } from '../../plan/parameters.ts';
 import type { PlanOptions } from '../../plan/plan-run.ts';
 
 /** Returns the page without those parameters, and their names. If the first step needs one, the page stays whole, and its plan is refused. */
-export function omitMissingValues(page: Runbook, { given = {}, labels = {} }: PlanOptions) {
+export function omitMissingValues(page: Runbook, options: PlanOptions) {
   const first = allSteps(page).find(({ skipReason }) => skipReason === undefined);
   const parameters = page.runbook?.parameters ?? [];
   const missing = parameters
-    .filter((each) => (given[each.name] ?? readLabel(each, labels) ?? each.default) === undefined)
+    .filter((each) => (findValue(each, options) ?? each.default) === undefined)
     .map(({ name }) => name);
   // A table may lead to pages that take their values from this one, so only a plain sequence of steps is shortened.
   const isPlain = allSteps(page).every(({ decision, each }) => !decision && !each);

@@ -44,7 +44,13 @@ const charactersMax = 8_000;
 /** Returns a masker that knows the secrets of every page, because an alert may be refused before its page is planned. */
 export function createAlertMasker(project: Project, labels: Values): Masker {
   const { env, planning, opened, secrets } = project;
-  const sources = [env, planning.target?.env ?? {}, planning.given ?? {}, labels];
+  const sources = [
+    env,
+    planning.target?.env ?? {},
+    planning.supplied ?? {},
+    planning.given ?? {},
+    labels,
+  ];
   const masker = createMasker(...sources);
   const declared = opened.pages
     .flatMap(({ runbook: page }) => page.runbook?.parameters ?? [])

@@ -42,7 +42,10 @@ export function agreedLabels(
 }
 
 /** What the caller may wrongly believe about a run for an alert; one line each. */
-export function alertNotes(plans: readonly Plan[], { labels, given = {} }: PlanOptions): string {
+export function alertNotes(
+  plans: readonly Plan[],
+  { labels, given = {}, supplied = {} }: PlanOptions,
+): string {
   if (labels === undefined) return '';
   const notes = plans.flatMap(({ runbook: { file, runbook }, parameters }) => {
     const { alertname } = labels;
@@ -52,6 +55,8 @@ export function alertNotes(plans: readonly Plan[], { labels, given = {} }: PlanO
       const { name, label } = parameter;
       if (label === undefined || Object.hasOwn(labels, label) || given[name] !== undefined)
         return [];
+      if (supplied[name] !== undefined)
+        return `the alert has no label \`${label}\`, so \`${name}\` has the target's value`;
       const value = parameters[name];
       return value === undefined
         ? []

@@ -63,6 +63,8 @@ const target = z.strictObject({
   clients: clients.exactOptional(),
   lock: z.string().min(1).exactOptional(),
   env: variables.exactOptional(),
+  parameters: variables.exactOptional(),
+  checkParameters: variables.exactOptional(),
   secrets: z.array(variableName).exactOptional(),
   policy: policy.exactOptional(),
   labels: z.record(z.string().min(1), z.string()).exactOptional(),

@@ -149,6 +149,10 @@ export interface TargetConfig {
   readonly lock?: string;
   /** Environment variables of its shell, in addition to those of `env`. Default: none. */
   readonly env?: Readonly<Record<string, string>>;
+  /** Values for the parameters of any page, such as its own address. `--param` and an alert's labels rank above them, and a page's defaults below. Default: none. */
+  readonly parameters?: Readonly<Record<string, string>>;
+  /** Values that only `run --read-only` gets, such as any one node. No other run sees them, so they never aim a change. Default: none. */
+  readonly checkParameters?: Readonly<Record<string, string>>;
   /** Environment variables whose values are masked in all output, in addition to `secrets`. Default: none. */
   readonly secrets?: readonly string[];
   /** Which steps may run. `open`: all. `production`: refuse destructive steps, and confirm the others that are not read-only. Default: confirm all that are not read-only. */

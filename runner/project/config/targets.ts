@@ -9,6 +9,8 @@ import type { RunbookConfig } from './runbook-config.ts';
 export interface ResolvedTarget extends PlannedTarget {
   /** Environment variables whose values are masked. */
   readonly secrets: readonly string[];
+  /** Values for the parameters of any page. A plan has only those that its pages declare. */
+  readonly parameters: Readonly<Record<string, string>>;
 }
 
 /** The target that always exists: the local shell, with the pages' fixtures. */
@@ -24,7 +26,7 @@ export function resolveTarget(
   if (name === undefined || name === localTarget) return undefined;
   const found = Object.hasOwn(targets, name) ? targets[name] : undefined;
   if (found === undefined) throw unknownTarget(name, Object.keys(targets));
-  const { shell, lock, env = {}, secrets = [], policy, clients } = found;
+  const { shell, lock, env = {}, parameters = {}, secrets = [], policy, clients } = found;
   return {
     name,
     prefix: splitPrefix(shell, `${name}.shell`),
@@ -32,6 +34,7 @@ export function resolveTarget(
     env,
     ...(clients && { clients }),
     secrets,
+    parameters,
     policy: allowClasses(policyOf(policy), allowed),
   };
 }

@@ -27,6 +27,8 @@ export type RunEnding = Pick<RecordedRun, 'hosts' | 'outcome' | 'end' | 'firstSc
 export interface TestResult {
   readonly file: string;
   readonly scenario?: CarriedRun['scenario'];
+  /** The title of the fixture that its runs had. Null: they had none. Absent: that is not known, because it has changed since. */
+  readonly fixture?: string | null | undefined;
   /** The recorded runs that count, the newest first. A failure among them stands, whatever has passed later. */
   readonly runs: readonly CarriedRun[];
   /** Empty if those runs are of the pages and inputs as they are now. */
@@ -39,7 +41,7 @@ export interface TestResult {
   readonly lastByHosts: readonly RunEnding[];
 }
 
-type Verdict = Pick<TestResult, 'file' | 'scenario' | 'runs' | 'stale'>;
+type Verdict = Pick<TestResult, 'file' | 'scenario' | 'fixture' | 'runs' | 'stale'>;
 
 /** `record` is the pattern of the committed files, from the folder of the config. Default: the config's `record`. */
 export async function readResults(
@@ -82,6 +84,7 @@ function compareNewestFirst(one: RecordedRun, other: RecordedRun): number {
 }
 
 function describeJudged({ plan, runs, stale }: JudgedTest, locate: Locate): Verdict {
+  const isSameFixture = stale.every(({ kind }) => kind !== 'fixture' && kind !== 'unknown');
   return {
     file: locate(plan.runbook.file),
     scenario: plan.scenario && {
@@ -89,6 +92,7 @@ function describeJudged({ plan, runs, stale }: JudgedTest, locate: Locate): Verd
       title: plan.scenario.title,
       alert: plan.scenario.facts.alert,
     },
+    fixture: isSameFixture ? (plan.fixture?.title ?? null) : undefined,
     runs: runs.map((run) => carryOver(plan, run, locate)),
     stale: stale.map(({ kind, message, file }) => ({
       kind,

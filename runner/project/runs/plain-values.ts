@@ -10,7 +10,11 @@ const address = /\[[\da-f:.]*:[\da-f:.]*\]/gi;
 const option = /(?:^| )-(?![\d.]+$)/;
 const secondShell = /\b(?:ssh|eval|xargs|su|watch)\b|sh\s+-\w*c\b/;
 
-export function refuseShellSyntax({ runbook, parameters, phases, route, alert }: Plan): void {
+/** `supplied` has the values of the target, which the team has written itself, like a default. */
+export function refuseShellSyntax(
+  { runbook, parameters, phases, route, alert }: Plan,
+  supplied: Plan['parameters'] = {},
+): void {
   const steps = [...phases, ...routedSteps(route)].flatMap((part) => part.steps);
   const own = runbook.runbook?.parameters ?? [];
   const linked = Object.values(route?.courses ?? {})
@@ -18,7 +22,8 @@ export function refuseShellSyntax({ runbook, parameters, phases, route, alert }:
     .filter(({ name }) => !own.some((each) => each.name === name));
   for (const { name, label = '', type, pattern, choices, default: usual } of [...own, ...linked]) {
     const value = parameters[name] ?? alert?.labels[label] ?? undefined;
-    if (value === undefined || value === usual || type === 'secret') continue;
+    if (value === undefined || value === usual || value === supplied[name] || type === 'secret')
+      continue;
     if (pattern !== undefined || choices !== undefined) continue;
     const found = syntaxIn(
       value,

@@ -37,6 +37,7 @@ function sourceOf(
   if (Object.hasOwn(options.given ?? {}, name)) return 'from --param';
   if (label !== undefined && Object.hasOwn(options.labels ?? {}, label))
     return `from the alert’s label ${label}`;
+  if (Object.hasOwn(options.supplied ?? {}, name)) return `from the target ${plan.target?.name}`;
   if (Object.hasOwn(plan.parameters, name)) return 'the page’s default';
   const isMissing = problems.some(({ parameter }) => parameter === name);
   if (isMissing) return `missing: --param ${name}=${example}`;

@@ -32,6 +32,7 @@ import {
 } from './refuse-runs.ts';
 import { meetRequirements } from './requirements.ts';
 import { limitToStep } from './step-limit.ts';
+import { describeSuppliedValues } from './supplied-values.ts';
 import { type WrongPage, wrongPage } from './wrong-pages.ts';
 
 export interface SelectionOptions {
@@ -96,7 +97,11 @@ export async function selectRuns(
       : [limitToOneStep(plans, options.step)];
   if (options.prove) refuseIdleProofs(options.prove, limited);
   for (const plan of limited) refuseLabelsAsCode(plan, planning);
-  const notes = note + leftOutNotes(limited) + alertNotes(limited, planning);
+  const notes =
+    note +
+    leftOutNotes(limited) +
+    alertNotes(limited, planning) +
+    describeSuppliedValues(limited, planning);
   if (notes !== '') await io.stderr.write(notes);
   return { plans: limited, lacking: lackingPages(left) };
 }
@@ -127,7 +132,7 @@ export function planningOptions(
     ...(settings.config.folder && { workingFolder: settings.config.folder }),
     passEnv: listNamedVariables(settings.config),
     ...(settings.config.local && { local: true }),
-    ...(target && { target: plannedTarget(target) }),
+    ...(target && { target: plannedTarget(target), supplied: target.parameters }),
   };
 }
 
@@ -140,12 +145,15 @@ function listNamedVariables({
   return [...passEnv, ...secrets, ...Object.keys(env), ...(inputs?.env ?? [])];
 }
 
-function plannedTarget({ secrets: _, ...target }: ResolvedTarget): PlannedTarget {
+function plannedTarget({ secrets: _, parameters: __, ...target }: ResolvedTarget): PlannedTarget {
   return target;
 }
 
 /** A fixture given as an argument is an error; fixtures in a folder are skipped. */
-function findRunbooks({ pages }: OpenedPages, paths: readonly string[]): readonly LoadedPage[] {
+export function findRunbooks(
+  { pages }: OpenedPages,
+  paths: readonly string[],
+): readonly LoadedPage[] {
   const fixture = pages.find(
     ({ runbook }) => runbook.fixture !== undefined && paths.includes(runbook.file),
   );

@@ -5,8 +5,8 @@ import { globSync } from 'glob';
 import { UserError } from '../../errors.ts';
 import { withFileLock } from '../../system/file-lock.ts';
 import { prepareReport, writeReport } from '../../system/write-report.ts';
-import type { PageHistory, RecordedRun, StoredRecord } from '../record/format.ts';
-import { mergePageHistories, mergeRuns } from '../record/merge.ts';
+import type { RecordedRun, StoredRecord } from '../record/format.ts';
+import { mergeChecks, mergePageHistories, mergeRuns } from '../record/merge.ts';
 import { formatRecord, parseStoredRecord } from '../record/record-file.ts';
 
 export interface RecordFile extends StoredRecord {
@@ -30,16 +30,19 @@ export function addToRecord(
   path: string,
   runs: readonly RecordedRun[],
   root: string,
-  pages: readonly PageHistory[] = [],
+  { pages = [], checks = [] }: Partial<Omit<StoredRecord, 'runs'>> = {},
 ): Promise<readonly RecordedRun[]> {
   prepareReport(path, '--out');
   return withFileLock(path, () => {
-    const earlier = existsSync(path) ? readRecord(path, root) : { runs: [], pages: [] };
+    const earlier = existsSync(path) ? readRecord(path, root) : { runs: [], pages: [], checks: [] };
     const merged = mergeRuns(earlier.runs, runs).filter((run) => hasFiles(run, root));
     const histories = mergePageHistories([...earlier.pages, ...pages]).filter(({ page }) =>
       existsSync(resolve(root, page)),
     );
-    writeReport(path, formatRecord(merged, histories));
+    const lastChecks = mergeChecks([...earlier.checks, ...checks]).filter(({ checked }) =>
+      existsSync(resolve(root, checked)),
+    );
+    writeReport(path, formatRecord(merged, histories, lastChecks));
     return merged;
   });
 }

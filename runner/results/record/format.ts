@@ -84,6 +84,39 @@ export const recordedRunSchema = z.object({
   history: z.array(pastResult).readonly().optional(),
 });
 
+/**
+ * How a read-only check of a page has ended.
+ *
+ * - `ran`: nothing speaks against the page.
+ * - `failed`: a command is missing, or has failed with an error.
+ * - `differs`: a step got another answer than the page expects, or none. The page or the system may be the reason.
+ * - `unwell`: the target has a problem that the page is for.
+ * - `unclear`: a step could not be judged.
+ */
+export const checkResults = ['ran', 'failed', 'differs', 'unwell', 'unclear'] as const;
+
+/** The last read-only check of a page on a target. No field may hold the target's output or values. */
+export const recordedCheckSchema = z.object({
+  /** The page, relative to the config file. */
+  checked: z.string(),
+  target: z.string(),
+  result: z.enum(checkResults),
+  /** The step that the result is about. Absent: the result is `ran`. */
+  step: z.string().optional(),
+  /** How many steps the page has. */
+  steps: z.int().min(0),
+  /** How many of them did what the page says. */
+  ran: z.int().min(0),
+  /** How many others ran without proving anything, because they declined or only took `anything else`. */
+  unproved: z.int().min(0),
+  /** The names of the parameters for which a step has lacked a value. Absent: none. */
+  lacking: z.array(z.string()).readonly().optional(),
+  startedAt: z.iso.datetime(),
+  /** Of the page's steps at that time. */
+  digest: z.string(),
+});
+
+export type RecordedCheck = z.infer<typeof recordedCheckSchema>;
 export type RecordedRun = z.infer<typeof recordedRunSchema>;
 export type RecordedStep = z.infer<typeof step>;
 export type PastResult = z.infer<typeof pastResult>;
@@ -93,6 +126,7 @@ export type PageHistory = z.infer<typeof pageHistorySchema>;
 export interface StoredRecord {
   readonly runs: readonly RecordedRun[];
   readonly pages: readonly PageHistory[];
+  readonly checks: readonly RecordedCheck[];
 }
 
 /** Names the scenario, or the page that has run by itself. */

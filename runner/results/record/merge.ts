@@ -1,5 +1,11 @@
 // Says which runs a record keeps when it gets others. Pure.
-import { isRecordedPass, nameTest, type PageHistory, type RecordedRun } from './format.ts';
+import {
+  isRecordedPass,
+  nameTest,
+  type PageHistory,
+  type RecordedCheck,
+  type RecordedRun,
+} from './format.ts';
 import { attachHistory, joinResults } from './history.ts';
 import { isVariable, listChangedInputs, listDifferences } from './inputs.ts';
 
@@ -36,6 +42,13 @@ export function mergePageHistories(histories: readonly PageHistory[]): readonly 
     page,
     history: joinResults((byPage.get(page) ?? []).flatMap(({ history }) => history)),
   }));
+}
+
+/** Returns the newest check of each page on each target, in the order of their names. */
+export function mergeChecks(checks: readonly RecordedCheck[]): readonly RecordedCheck[] {
+  const oldestFirst = checks.toSorted((one, other) => one.startedAt.localeCompare(other.startedAt));
+  const newest = new Map(oldestFirst.map((check) => [`${check.checked} ${check.target}`, check]));
+  return [...newest.keys()].toSorted().flatMap((name) => newest.get(name) ?? []);
 }
 
 /** Runs with different values, such as those of two tabs, stand side by side until the page or an input changes. */

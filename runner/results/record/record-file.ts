@@ -1,17 +1,19 @@
 // The text of a committed record. Pure.
 //
 // Git merges two edits only if an unchanged line lies between them, also where both add something. So the file always
-// has the same 256 groups, each with a line of its own, and a hash of a page's path chooses the group of its runs.
+// has the same 256 groups, each with a line of its own, and a hash of a page's path chooses the group of its runs and checks.
 import * as z from 'zod';
 import { digest } from '../../page/digests.ts';
 import {
   type PageHistory,
   pageHistorySchema,
+  type RecordedCheck,
   type RecordedRun,
+  recordedCheckSchema,
   recordedRunSchema,
   type StoredRecord,
 } from './format.ts';
-import { mergePageHistories, mergeRuns } from './merge.ts';
+import { mergeChecks, mergePageHistories, mergeRuns } from './merge.ts';
 import { keepOneExample } from './one-example.ts';
 
 const groups = Array.from({ length: 256 }, (_, index) => index.toString(16).padStart(2, '0'));
@@ -19,15 +21,18 @@ const groups = Array.from({ length: 256 }, (_, index) => index.toString(16).padS
 export function formatRecord(
   runs: readonly RecordedRun[],
   pages: readonly PageHistory[] = [],
+  checks: readonly RecordedCheck[] = [],
 ): string {
   // Pages share no example, or recording one of them would change the lines of another.
   const byPage = Map.groupBy(runs, ({ file }) => file);
   const sorted = [...byPage.keys()]
     .toSorted()
     .flatMap((file) => keepOneExample(byPage.get(file) ?? []));
-  const byGroup = Map.groupBy(sorted, ({ file }) => digest(file).slice(0, 2));
+  const byGroup = Map.groupBy([...sorted, ...checks], (entry) =>
+    digest('checked' in entry ? entry.checked : entry.file).slice(0, 2),
+  );
   const texts = groups.map((group) => {
-    const lines = (byGroup.get(group) ?? []).map((run) => `${JSON.stringify(run)}\n`);
+    const lines = (byGroup.get(group) ?? []).map((entry) => `${JSON.stringify(entry)}\n`);
     return `"${group}":[\n${lines.join(',\n')}]`;
   });
   const histories = pages.map((page) => `${JSON.stringify(page)}\n`).join(',\n');
@@ -44,7 +49,7 @@ export function parseStoredRecord(path: string, text: string): StoredRecord {
   try {
     if (/^<{7} .*^>{7} /ms.test(text)) return parseConflict(text);
     const { runs, pages } = recordSchema.parse(JSON.parse(text.replace(/^\uFEFF/, '')));
-    return { runs: upgradeRuns(runs), pages };
+    return { ...parseEntries(runs), pages };
   } catch (cause) {
     const [issue] = cause instanceof z.ZodError ? cause.issues : [];
     const reason = issue ? `${issue.path.join('.')}: ${issue.message}` : (cause as Error).message;
@@ -56,11 +61,23 @@ export function parseStoredRecord(path: string, text: string): StoredRecord {
 }
 
 function parseConflict(text: string): StoredRecord {
-  const runs = z.array(z.string()).parse(text.match(/^\{"file":.*\}/gm));
+  const lines = z.array(z.string()).parse(text.match(/^\{"(?:file|checked)":.*\}/gm));
+  const { runs, checks } = parseEntries(lines.map((line) => JSON.parse(line)));
   const pages = text.match(/^\{"page":.*\}/gm) ?? [];
   return {
-    runs: mergeRuns([], upgradeRuns(runs.map((line) => JSON.parse(line)))),
+    runs: mergeRuns([], runs),
+    checks: mergeChecks(checks),
     pages: mergePageHistories(pages.map((line) => pageHistorySchema.parse(JSON.parse(line)))),
+  };
+}
+
+function parseEntries(entries: readonly unknown[]): Pick<StoredRecord, 'runs' | 'checks'> {
+  const { runs = [], checks = [] } = Object.groupBy(entries, (entry) =>
+    entry instanceof Object && 'checked' in entry ? 'checks' : 'runs',
+  );
+  return {
+    runs: upgradeRuns(runs),
+    checks: checks.map((check) => recordedCheckSchema.parse(check)),
   };
 }
 

@@ -21,6 +21,20 @@ for (const [path, text] of pages) {
   });
 }
 
+for (const path of ['/operations/disk-care/never-ran/', '/status/']) {
+  test(`${path} shows a check on a target, and the reader’s clock makes it old`, async ({ page }) => {
+    const line = page.locator('.target-check');
+    const old = line.getByText('That check is old');
+    await page.goto(path);
+    await expect(line).toContainText(/1 of 1 step ran on staging on \d+ \w+ \d{4}/);
+    await expect(line).not.toContainText('passed');
+    await expect(old).toBeHidden();
+    await page.clock.setFixedTime(Date.now() + 3 * 24 * 60 * 60 * 1000);
+    await page.reload();
+    await expect(old).toBeVisible();
+  });
+}
+
 test('each step has its verdict in its details, and only a missing test is in sight', async ({
   page,
 }) => {

@@ -18,6 +18,9 @@ for (const [page, expected] of Object.entries(exitCodes)) {
   const { exitCode, all } = await runPage(root, `content/operations/${page}`);
   if (exitCode !== expected) throw new Error(`${page} exited with ${exitCode}:\n${all}`);
 }
+const untested = 'content/operations/disk-care/never-ran.md';
+const checked = await runPage(root, untested, '--target', 'staging', '--read-only');
+if (checked.exitCode !== 0) throw new Error(`The check has failed:\n${checked.all}`);
 const edited = join(root, 'content/operations/disk-care/changed-since.md');
 writeFileSync(edited, readFileSync(edited, 'utf8').replace('echo hello from before', 'echo hello'));
 const built = await astro(root, ['build', '--force']);

@@ -34,6 +34,7 @@ const config = {
   reviewIntervalDays: 180,
   local: true,
   template: [],
+  targets: { staging: {} },
   // Most of the alerts have no page among the samples.
   rules: {
     'check/unverified-change': 'off',
@@ -80,8 +81,8 @@ export function layOutSite(name: string, files: Readonly<Record<string, string>>
 }
 
 /** Runs `runbook run` on a page in that folder; never rejects. */
-export function runPage(root: string, file: string) {
-  return execa(join(project, 'runner/bin/runbook'), ['run', file], {
+export function runPage(root: string, file: string, ...options: readonly string[]) {
+  return execa(join(project, 'runner/bin/runbook'), ['run', file, ...options], {
     cwd: root,
     reject: false,
     all: true,

@@ -20,6 +20,7 @@ import type { ResolvedTarget } from '../../../project/config/targets.ts';
 import { refuseLabelsAsCode } from '../../../project/runs/refuse-labels.ts';
 import { refuseUndeclared } from '../../../project/runs/refuse-runs.ts';
 import { planningOptions } from '../../../project/runs/select-runs.ts';
+import { describeSuppliedValues } from '../../../project/runs/supplied-values.ts';
 import { createPageProgram } from '../../../run/walk.ts';
 
 type Values = Readonly<Record<string, string>>;
@@ -74,7 +75,9 @@ export async function planGuide(
     : [];
   const outside = [...(options.fromLink ?? []), ...imported];
   refuseLabelsAsCode(plan, isImported ? { ...base, given: stated } : base, outside);
-  await asking.terminal.print(alertNotes([plan], { ...known, given }));
+  await asking.terminal.print(
+    alertNotes([plan], { ...known, given }) + describeSuppliedValues([plan], known),
+  );
   const restored = { ...found?.shell.variables, ...plan.parameters, ...secrets };
   return { ...plan, timeoutMs: unlimitedMs, parameters: restored };
 }

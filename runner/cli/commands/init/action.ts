@@ -7,19 +7,25 @@ import { exitCodes } from '../../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../../system/io.ts';
 import { createFolder, giveToCaller } from '../../../system/sudo-owner.ts';
 import type { FirstFile } from './first-pages.ts';
+import { scaffoldNightlyCheck } from './nightly-check.ts';
 import { type ScaffoldOptions, scaffold } from './scaffold.ts';
 
 export interface InitCommandOptions extends ScaffoldOptions {
   readonly json: boolean;
+  /** The name of a target. */
+  readonly nightly?: string;
 }
 
 /** `folder` is relative to the working directory. Never overwrites files: if one of them exists, nothing is written. */
 export async function initCommand(
   folder: string,
-  { json, ...options }: InitCommandOptions,
+  { json, nightly, ...options }: InitCommandOptions,
   io: Io,
 ): Promise<number> {
-  const { files, kept, notes, next } = scaffold(folder, options, io);
+  const { files, kept, notes, next } =
+    nightly === undefined
+      ? scaffold(folder, options, io)
+      : await scaffoldNightlyCheck(folder, nightly, io);
   for (const { path } of files) if (existsSync(resolve(io.cwd, path))) throw inTheWay(path);
   for (const file of files) writeNew(file, io.cwd);
   const written = files.map(({ path }) => path);
@@ -58,6 +64,8 @@ function writeNew({ path, text }: FirstFile, cwd: string): void {
 function inTheWay(path: string): UserError {
   return new UserError(
     `\`${path}\` already exists, and \`init\` does not overwrite files`,
-    'choose another folder: `runbook init FOLDER`',
+    path.startsWith('.github/')
+      ? 'edit that workflow, or remove it first'
+      : 'choose another folder: `runbook init FOLDER`',
   );
 }

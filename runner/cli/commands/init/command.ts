@@ -36,6 +36,12 @@ export function addInit(program: Command, io: Io, onExit: OnExit): void {
         'write a workflow that checks, runs and publishes the pages',
       ).choices(['github']),
     )
+    .addOption(
+      new Option(
+        '--nightly <target>',
+        'write only a GitHub workflow that checks the pages on this target every night, and changes nothing there',
+      ).conflicts(['lab', 'alerts', 'kubernetes', 'site', 'url', 'ci']),
+    )
     .option('--json', 'print the result as JSON', false)
     .addHelpText(
       'after',
@@ -46,6 +52,7 @@ export function addInit(program: Command, io: Io, onExit: OnExit): void {
         ['runbook init --lab --site --ci github', 'machines, a site and a workflow'],
         ["runbook init --alerts 'rules/*.yml'", 'a page for each of your alerts'],
         ['runbook init --kubernetes', 'pages for pods, rollouts and Jobs'],
+        ['runbook init --nightly staging', 'later: a job that checks the pages on a target'],
       ]),
     )
     .action(async (folder: string, options: InitCommandOptions) => {

@@ -116,7 +116,14 @@ const restoreImage = (lockFile: string) => `      - id: week
 `;
 // biome-ignore lint/suspicious/noTemplateCurlyInString: these are expressions of GitHub
 const resultsKey = 'runbook-${{ github.run_id }}-${{ github.run_attempt }}';
-const saveResults = `      # Also after a failure, or the next run would publish an older result as the latest.
+export const restoreResults = `      # Keeps the results of earlier runs and drills.
+      - uses: actions/cache/restore@v5
+        with:
+          path: .runbook
+          key: ${resultsKey}
+          restore-keys: runbook-
+`;
+export const saveResults = `      # Also after a failure, or the next run would publish an older result as the latest.
       - uses: actions/cache/save@v5
         if: \${{ !cancelled() }}
         with:
@@ -187,13 +194,7 @@ jobs:
         with: { fetch-depth: 0 }
       - uses: actions/setup-node@v6
         with: { node-version: 26 }
-      # Keeps the results of earlier runs and drills.
-      - uses: actions/cache/restore@v5
-        with:
-          path: .runbook
-          key: ${resultsKey}
-          restore-keys: runbook-
-`,
+${restoreResults}`,
     run(packages.install),
     run(`npx --no runbook check ${pages}`),
     hasLab &&

@@ -62,10 +62,18 @@ export function scaffold(folder: string, options: ScaffoldOptions, { cwd, env }:
       : []),
     ...(astro ? listPluginNotes(astro, cwd) : []),
   ];
-  // With `npx` there is no `runbook` in PATH. `--no` keeps npx from installing another package of that name.
-  const program = env['npm_command'] === 'exec' ? 'npx --no runbook' : 'runbook';
   const kept = [config ? relative(cwd, config) : [], astro ?? []].flat();
-  return { files, kept, notes, next: nextCommands(program, layout, systems, packages.add) };
+  return {
+    files,
+    kept,
+    notes,
+    next: nextCommands(nameProgram(env), layout, systems, packages.add),
+  };
+}
+
+/** With `npx` there is no `runbook` in PATH. `--no` keeps npx from installing another package of that name. */
+export function nameProgram(env: Io['env']): string {
+  return env['npm_command'] === 'exec' ? 'npx --no runbook' : 'runbook';
 }
 
 function listPluginNotes(astroConfig: string, cwd: string): readonly string[] {
@@ -249,6 +257,6 @@ function nextCommands(program: string, layout: Layout, systems: TestSystems, add
   return all.flatMap(([applies, command, what]) => (applies ? { command, what } : []));
 }
 
-function quoted(path: string): string {
+export function quoted(path: string): string {
   return /^[\w./-]+$/.test(path) ? path : quoteForBash(path);
 }

@@ -74,7 +74,7 @@ export class PageSessions {
     };
     refuseProblems(settleParameters(runbook, undefined, known).problems);
     const plan = { ...planRun(runbook, undefined, known), timeoutMs: Number.POSITIVE_INFINITY };
-    refuseShellSyntax(plan);
+    refuseShellSyntax(plan, known.supplied);
     refuseLabelsAsCode(plan, known, Object.keys(parameters));
     const io = this.#io;
     const options = { ...this.#options, rollback };

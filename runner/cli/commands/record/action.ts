@@ -11,6 +11,7 @@ import {
   hasFiles,
 } from '../../../results/files/committed-record.ts';
 import { formerHistoryFile, readFormerHistory } from '../../../results/files/former-history.ts';
+import { readLocalChecks } from '../../../results/files/local-checks.ts';
 import { readLocalRecord } from '../../../results/files/local-record.ts';
 import { isRecordedPass, type RecordedRun } from '../../../results/record/format.ts';
 import { formatRecord } from '../../../results/record/record-file.ts';
@@ -47,28 +48,30 @@ export async function recordCommand(
       : await readReportRuns(report, options, settings, io);
   if (typeof added === 'number') return added;
   const former = isDemo ? [] : readFormerHistory(settings.folder);
-  if (added.length + former.length === 0 && !existsSync(path))
+  const checks = report === undefined ? readLocalChecks(settings.folder) : [];
+  if (added.length + former.length + checks.length === 0 && !existsSync(path))
     throw new UserError(
       'No test has run in this checkout',
       'run the pages first, or name a report',
     );
   const runs = isDemo
     ? writeDemo(path, added)
-    : await addToRecord(path, added, settings.folder, former);
+    : await addToRecord(path, added, settings.folder, { pages: former, checks });
   const file = out ?? relative(io.cwd, path);
   const passed = added.filter(isRecordedPass).length;
-  const others =
-    runs.length > added.length
-      ? `, beside ${count(runs.length - added.length, 'earlier run')}`
-      : '';
-  const history =
-    former.length > 0
-      ? `, with the history of ${count(former.length, 'page')} from ${formerHistoryFile}`
-      : '';
-  const summary = `Recorded ${count(added.length, 'run')} (${passed} passed) in ${file}${others}${history}. Commit it to publish them.`;
+  const earlier = runs.length - added.length;
+  const checked = checks.length > 0 ? ` and ${count(checks.length, 'read-only check')}` : '';
+  const summary = `Recorded ${count(added.length, 'run')} (${passed} passed)${checked} in ${file}${describeOthers(earlier, former.length)}. Commit it to publish them.`;
   const document = { schema: 1, file, runs: added.length, passed, total: runs.length };
   await io.stdout.write(`${json ? JSON.stringify(document) : summary}\n`);
   return exitCodes.pass;
+}
+
+/** Says what else the record has: the runs that it had before, and the pages whose history it has taken in. */
+function describeOthers(earlierRuns: number, formerPages: number): string {
+  const others = earlierRuns > 0 ? `, beside ${count(earlierRuns, 'earlier run')}` : '';
+  const history = `, with the history of ${count(formerPages, 'page')} from ${formerHistoryFile}`;
+  return formerPages > 0 ? others + history : others;
 }
 
 function chooseRecord({ config: { record = defaultRecord }, folder }: LoadedConfig): string {

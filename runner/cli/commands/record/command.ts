@@ -8,7 +8,7 @@ export function addRecord(program: Command, io: Io, onExit: OnExit): void {
   program
     .command('record')
     .description(
-      "add this checkout's test runs to the record that you commit, for the site, for `judge` and for `run --changed`",
+      "add this checkout's test runs and read-only checks to the record that you commit, for the site, for `judge` and for `run --changed`",
     )
     .argument(
       '[report]',

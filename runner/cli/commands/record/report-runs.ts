@@ -25,7 +25,7 @@ export async function readReportRuns(
   if (report.target !== undefined)
     throw new UserError(
       `\`${file}\` is a report of the target \`${report.target}\`, not of a test`,
-      'run the pages with `--target local`',
+      'run the pages with `--target local`; after `run --read-only`, call `runbook record` without a report',
     );
   const folders = config.site ? [config.site.folder] : (config.pages ?? ['.']);
   const pages = folders.map((folder) => relative(io.cwd, resolve(root, folder)) || '.');

@@ -39,6 +39,7 @@ export interface RunCommandOptions extends PrepareOptions, ReportingOptions {
   readonly reuse?: boolean;
   readonly fresh?: boolean;
   readonly acceptEnds?: boolean;
+  readonly readOnly?: boolean;
   /** The commit or branch since which changes count. */
   readonly changed?: string;
   /** In milliseconds. */

@@ -38,6 +38,10 @@ export function addRun(program: Command, io: Io, onExit: OnExit): void {
       readBudget,
     );
   addCourse(addConsent(addPlace(command)))
+    .option(
+      '--read-only',
+      "check the pages on a target, and change nothing: run only the read-only steps above each page's first change, and the Verification of an alert's page",
+    )
     .option(...keepOption)
     .option(
       '--prove <list>',
@@ -71,6 +75,7 @@ export function addRun(program: Command, io: Io, onExit: OnExit): void {
         ['runbook run content --failed --keep', 'the same, and leave what fails up for a look'],
         ['runbook run disk.md --target staging', 'on a target from the config'],
         ['runbook run disk.md --target staging --rollback', 'undo it there'],
+        ['runbook run content --target staging --read-only', 'check that the pages fit it'],
         ['runbook run --alert payload.json', 'diagnose an alert, and change nothing'],
         ['runbook run content --report report.json', 'text on the terminal, JSON in a file'],
         [
@@ -85,6 +90,10 @@ export function addRun(program: Command, io: Io, onExit: OnExit): void {
         if (options.alert === undefined) command.error("error: missing required argument 'path'");
         const { diagnoseAlert } = await import('./diagnose-alert.ts');
         return onExit(await diagnoseAlert(options, io));
+      }
+      if (options.readOnly) {
+        const { checkTarget } = await import('./check-target.ts');
+        return onExit(await checkTarget(paths, options, io));
       }
       const { runCommand } = await import('./action.ts');
       onExit(await runCommand(paths, options, io));

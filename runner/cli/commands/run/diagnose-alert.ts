@@ -1,7 +1,7 @@
 // `runbook run --alert FILE` without a path: follows the read-only steps of the alert's page on the live system.
 
 import { Engine } from '../../../engine/engine.ts';
-import { isUserError, UserError } from '../../../errors.ts';
+import { isUserError, type UserError } from '../../../errors.ts';
 import {
   type AlertGroup,
   mostIncidents,
@@ -28,12 +28,17 @@ import { shortenLines } from '../../../results/report/shorten.ts';
 import { exitCodes, judgeRun } from '../../../system/exit-code.ts';
 import type { Io } from '../../../system/io.ts';
 import type { RunCommandOptions } from './action.ts';
+import { refuseOtherOptions } from './other-options.ts';
 import { ticketMarkdown } from './ticket.ts';
 
 const understood = ['alert', 'param', 'target', 'config', 'json', 'report', 'reporter'];
 
 export async function diagnoseAlert(options: RunCommandOptions, io: Io): Promise<number> {
-  refuseOthers(options);
+  refuseOtherOptions(
+    options,
+    understood,
+    'needs a path: without one, `--alert` runs only the read-only steps of its page',
+  );
   const notification = readNotification(options.alert ?? '', io);
   const project = await openProject(options, io);
   const chosen = await chooseInquiries(notification, project, io);
@@ -124,12 +129,4 @@ async function* runInquiries(
     yield event.kind === 'run-finished' && inquiries.length === 0
       ? { ...event, report: { ...event.report, outcome: 'skip' } }
       : event;
-}
-
-function refuseOthers(options: RunCommandOptions): void {
-  const other = Object.keys(options).find((name) => !understood.includes(name));
-  if (other === undefined) return;
-  throw new UserError(
-    `\`--${other.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}\` needs a path: without one, \`--alert\` runs only the read-only steps of its page`,
-  );
 }
