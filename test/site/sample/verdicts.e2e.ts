@@ -22,7 +22,9 @@ for (const [path, text] of pages) {
 }
 
 for (const path of ['/operations/disk-care/never-ran/', '/status/']) {
-  test(`${path} shows a check on a target, and the reader’s clock makes it old`, async ({ page }) => {
+  test(`${path} shows a check on a target, and the reader’s clock makes it old`, async ({
+    page,
+  }) => {
     const line = page.locator('.target-check');
     const old = line.getByText('That check is old');
     await page.goto(path);

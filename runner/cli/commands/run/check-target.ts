@@ -112,7 +112,10 @@ async function* runChecks(
   onFinished: (check: PageCheck, page: CheckedPage) => Promise<void>,
 ): AsyncIterable<RunEvent> {
   const runs = checks
-    .map(({ planned: { plan }, settle }) => ({ plan, lead: { kind: 'diagnosis', settle } as const }))
+    .map(({ planned: { plan }, settle }) => ({
+      plan,
+      lead: { kind: 'diagnosis', settle } as const,
+    }))
     .filter(({ plan }) => plan.phases.length > 0);
   await using engine = new Engine({ opened, plans: runs.map(({ plan }) => plan), io });
   for await (const event of engine.runAll(runs, { jobs })) {
