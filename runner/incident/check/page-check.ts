@@ -128,14 +128,18 @@ function isMissingProgram({ ending, failed = [] }: Observation): boolean {
   return isNotFound || failed.some(({ kind }) => kind === 'not-found');
 }
 
+/** Matches `Permission denied (publickey)` of ssh, and `sudo: a password is required`. */
+const refusedLogin = /permission denied|sudo: a \w+ is required/i;
+
 /** Silence may come from a system that is down, and a failure with output may be an answer about its health. */
 function isBroken(step: Step, observation: Observation): boolean {
   if (isMissingProgram(observation)) return true;
   const asked = { ...step, expectedCode: expectedExitOf(step) };
+  const silence = findNoAnswer(asked, observation);
+  if (silence !== undefined) return refusedLogin.test(silence);
   return (
     decode(observation.stdout).trim() === '' &&
     decode(observation.stderr).trim() !== '' &&
-    findNoAnswer(asked, observation) === undefined &&
     findError(asked, observation) !== undefined
   );
 }

@@ -81,6 +81,7 @@ describe('the check', () => {
   test.for([
     ['a renamed command', 'cloud-status', 'failed'],
     ['a lost permission, although a row knows it', 'echo "error: denied" >&2; exit 1', 'failed'],
+    ['a lost right to sudo', 'echo "sudo: a password is required" >&2; exit 1', 'failed'],
     ['a moved endpoint', 'echo "cloud: Connection refused" >&2; exit 7', 'differs'],
   ])('finds %s', async ([, answer = '', result]) => {
     const { check } = await createProject({}, { 'answers/status': answer });
