@@ -29,7 +29,7 @@ test.for(['docs/down.md', 'docs/findings.md', 'docs/greet.md'])(
     const summary = await summarize(folder, page);
     expect(summary.runs.flatMap(({ editedPages = [] }) => editedPages)).toEqual([]);
     expect(describePageTests(summary, { wording: english, system: undefined })).toContain(
-      'This page passed its tests on 8 Jan 2027, against the host that ran them, without a fixture. The last run was at commit 9cbd48af, with release 0.4.0 of the runner. Programs have changed since.',
+      'This page passed its tests on 8 Jan 2027, against “Lab”. The last run was at commit 9cbd48af, with release 0.4.0 of the runner. Programs have changed since.',
     );
   },
 );
