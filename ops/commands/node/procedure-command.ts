@@ -36,6 +36,10 @@ export function addNodeProcedures(group: OpsCommand): void {
     'Let a node with lost or damaged data fetch all its copies again. Its old data is kept. Refused unless all other nodes are alive.',
   )
     .option('--other-cluster', 'also if the old data belongs to another cluster')
+    .option(
+      '--unsaved',
+      'also if the node runs in that cluster, and `partition freeze` has not saved its data',
+    )
     .option(...within)
     .examples('node rebuild node-2 --dry-run', 'node rebuild node-2')
     .action(async (node, options) =>

@@ -21,11 +21,14 @@ export type OldData = {
   readonly isMountPoint: boolean;
   /** The free space that would remain beside a second copy of the data. */
   readonly spareKiB: number;
+  /** `partition freeze` has copied it, and the node has been frozen ever since. */
+  readonly isSaved: boolean;
 };
 
 export type RebuildHost = {
   /** The node id in its configuration. */
   readonly configuredId: string;
+  readonly isRunning: boolean;
   /** A sentence for each API key that it would accept without its data, and the other nodes do not. */
   readonly staleKeys: readonly string[];
   /** Null if the directory is missing or empty. */
@@ -53,8 +56,13 @@ export type RebuildTask = { readonly what: string } & (
   | { readonly kind: 'start-empty' | 'await-copies' }
 );
 
-/** `acceptsOtherCluster`: the old data may be that of another cluster. */
-export type RebuildRequest = { readonly node: string; readonly acceptsOtherCluster: boolean };
+export type RebuildRequest = {
+  readonly node: string;
+  /** The old data may be that of another cluster. */
+  readonly acceptsOtherCluster: boolean;
+  /** The node may run in that cluster, and have writes that nobody has saved. */
+  readonly acceptsUnsaved?: boolean;
+};
 
 const leastSpareKiB = 16 * 1024;
 
@@ -153,7 +161,7 @@ function planRebuild(state: RebuildState, request: RebuildRequest): ProcedurePla
     kind: 'start-empty',
     what: `Start ${node} with an empty data directory`,
   };
-  return { title, tasks: [...planKeeping(state, host.data, request), start, wait], notes: [] };
+  return { title, tasks: [...planKeeping(state, host, request), start, wait], notes: [] };
 }
 
 function requireOwnHost({ configuredId, staleKeys }: RebuildHost, node: string): void {
@@ -165,19 +173,39 @@ function requireOwnHost({ configuredId, staleKeys }: RebuildHost, node: string):
     throw new Refusal(`refused: ${node} has old API keys`, { details: staleKeys });
 }
 
-function planKeeping(
-  { cluster, now }: RebuildState,
-  data: OldData | null,
-  { node, acceptsOtherCluster }: RebuildRequest,
-): readonly RebuildTask[] {
-  if (data === null) return [];
-  if (!acceptsOtherCluster && (data.clusterId ?? cluster.id) !== cluster.id)
+/**
+ * Refuses to take a node out of another cluster without the operator's word. One that runs there must also be saved,
+ * because nobody can read its last records once it has stopped. One that has stopped already loses nothing more.
+ */
+function requireOwnOrSavedData(
+  { cluster }: RebuildState,
+  { isRunning }: RebuildHost,
+  { clusterId, isSaved }: OldData,
+  { node, acceptsOtherCluster, acceptsUnsaved }: RebuildRequest,
+): void {
+  if ((clusterId ?? cluster.id) === cluster.id) return;
+  if (!acceptsOtherCluster)
     throw new Refusal(
-      `refused: ${node} holds the data of cluster ${data.clusterId}, perhaps its last copy`,
+      `refused: ${node} holds the data of cluster ${clusterId}, perhaps its last copy`,
       {
         hint: `the other nodes are cluster ${cluster.id}; if that is yours, as the manifest of a backup shows, add --other-cluster`,
       },
     );
+  if (isRunning && !isSaved && !acceptsUnsaved)
+    throw new Refusal(`refused: ${node} runs in cluster ${clusterId}, and its data is not saved`, {
+      hint: `run \`engram-ops partition freeze ${node}\` until it says "Frozen and saved"; if nobody needs its writes, add --unsaved`,
+    });
+}
+
+function planKeeping(
+  state: RebuildState,
+  host: RebuildHost,
+  request: RebuildRequest,
+): readonly RebuildTask[] {
+  const { data } = host;
+  const { node } = request;
+  if (data === null) return [];
+  requireOwnOrSavedData(state, host, data, request);
   if (data.foreignFile !== '')
     throw new Refusal(`refused: on ${node}, ${data.foreignFile}`, {
       hint: 'ask the owner to move their files out of the data directory',
@@ -188,7 +216,7 @@ function planKeeping(
         ? 'it is a mount point; replace the node instead'
         : 'grow the volume, or replace the node',
     });
-  const kept = `${data.path}.refused-${now}`;
+  const kept = `${data.path}.refused-${state.now}`;
   const what = `Stop ${node}, and keep its data in ${kept}`;
   return [{ kind: 'move-aside', path: data.path, kept, what }];
 }

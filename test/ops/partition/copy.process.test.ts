@@ -4,7 +4,7 @@ import { chmod } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { copyScript } from '../../../ops/commands/partition/freeze/files.ts';
+import { copyScript, findCopyScript } from '../../../ops/commands/partition/freeze/files.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 /** `afterCopy` plays the node, which changes its files after each round of `cp`. */
@@ -46,4 +46,26 @@ test('a copy that never equals the data fails, and does not get its name', async
 test('a file that an interrupted call has copied halfway is copied again', async () => {
   const { exitCode, copy } = await copyWhile('true', { 'data.frozen-partial/old': 'o' });
   expect([exitCode, readFileSync(join(copy, 'old'), 'utf8')]).toEqual([0, 'old\n']);
+});
+
+const frozenAt = (since: string | null) => `${JSON.stringify({ since })}\n`;
+
+test.each([
+  ['a copy from this freeze', 'data.frozen-17', frozenAt('Monday'), frozenAt('Monday'), true],
+  ['an unfinished copy', 'data.frozen-partial', frozenAt('Monday'), frozenAt('Monday'), false],
+  [
+    'a copy from an earlier freeze',
+    'data.frozen-17',
+    frozenAt('Monday'),
+    frozenAt('Friday'),
+    false,
+  ],
+  ['a copy of a node that is not frozen', 'data.frozen-17', frozenAt(null), frozenAt(null), false],
+])('whether %s counts as saved', async (_, copy, copied, present, isSaved) => {
+  const folder = await scratchFolder({
+    [`${copy}/forced-read-only.json`]: copied,
+    'data/forced-read-only.json': present,
+  });
+  const { stdout } = await execa('sh', ['-ec', findCopyScript], { cwd: join(folder, 'data') });
+  expect(stdout.endsWith(copy)).toBe(isSaved);
 });

@@ -253,6 +253,7 @@ describe('a rebuild', () => {
     foreignFile: '',
     isMountPoint: false,
     spareKiB: 16_384,
+    isSaved: false,
   };
   const [whole, damaged, unknown] = [
     { kind: 'data' },
@@ -263,7 +264,7 @@ describe('a rebuild', () => {
   const short = four({}, { shortSpaces: ['mail'] });
 
   function stateOf(cluster, disk = whole, own = {}, orphans = []) {
-    const found = { configuredId: 'd', staleKeys: [], data, ...own };
+    const found = { configuredId: 'd', isRunning: false, staleKeys: [], data, ...own };
     return {
       cluster,
       disk,
@@ -300,6 +301,16 @@ describe('a rebuild', () => {
     ['grow the volume', withData({ spareKiB: 16_383 })],
   ] as const)('is refused: %s', ([reason, state]) => {
     expect(refusalOf(() => rulesOf().plan(state, fresh))).toContain(reason);
+  });
+
+  test('takes a running node out of another cluster only if it is saved, or with the word that it need not be', () => {
+    const running = (changes) =>
+      stateOf(down, whole, { isRunning: true, data: { ...data, clusterId: 'theirs', ...changes } });
+    const told = rebuildRules({ node: 'd', acceptsOtherCluster: true, acceptsUnsaved: true });
+    expect(refusalOf(() => rulesOf(true).plan(running({}), fresh))).toContain('is not saved');
+    expect(told.plan(running({}), fresh).tasks).toHaveLength(3);
+    expect(rulesOf(true).plan(running({ isSaved: true }), fresh).tasks).toHaveLength(3);
+    expect(rulesOf().plan(running({ clusterId: 'ours' }), fresh).tasks).toHaveLength(3);
   });
 
   test("keeps another cluster's data with the operator's word, while nobody works on any node", () => {

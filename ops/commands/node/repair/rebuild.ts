@@ -28,8 +28,13 @@ import { restartInTurn } from '../../../procedures/restart/turn.ts';
 import type { Access } from '../../../procedures/rules.ts';
 import { listStaleKeys } from '../../../procedures/stale-keys.ts';
 import { openTerminal, type WorkOptions } from '../../../procedures/terminal.ts';
+import { findCopyScript } from '../../partition/freeze/files.ts';
 
-type Options = WorkOptions & { readonly within: string; readonly otherCluster?: boolean };
+type Options = WorkOptions & {
+  readonly within: string;
+  readonly otherCluster?: boolean;
+  readonly unsaved?: boolean;
+};
 
 export async function rebuildNode(name: string, options: Options): Promise<void> {
   const within = parseWithin(options.within);
@@ -50,7 +55,11 @@ export async function rebuildNode(name: string, options: Options): Promise<void>
       disk: await readDisk(connection, node),
     }),
   };
-  const rules = rebuildRules({ node, acceptsOtherCluster: options.otherCluster === true });
+  const rules = rebuildRules({
+    node,
+    acceptsOtherCluster: options.otherCluster === true,
+    acceptsUnsaved: options.unsaved === true,
+  });
   await runProcedure({ rules, access }, openTerminal(connection), options);
 }
 
@@ -66,7 +75,9 @@ async function observeRebuild(connection: Connection, host: Host): Promise<Rebui
       (code === 0 || findMember(seen.cluster, node)?.state !== 'alive'),
   );
   const disk = await readDisk(connection, node);
-  const found = needsFreshStart({ cluster, disk }, node) ? await readHost(host, cluster) : null;
+  const found = needsFreshStart({ cluster, disk }, node)
+    ? await readHost(host, cluster, code === 0)
+    : null;
   return { cluster, disk, orphans, host: found, now: Math.floor(Date.now() / 1_000) };
 }
 
@@ -79,7 +90,11 @@ async function readClusterAndOrphans(connection: Connection, node: string) {
   return { cluster, orphans };
 }
 
-async function readHost(host: Host, { members }: Cluster): Promise<RebuildHost> {
+async function readHost(
+  host: Host,
+  { members }: Cluster,
+  isRunning: boolean,
+): Promise<RebuildHost> {
   const { find, dataRoot } = await readHostSettings(host);
   const member = members.find(({ id, state }) => id !== host.node && state === 'alive');
   // The data directory remembers revoked keys. Without it, only the host's key file keeps them out.
@@ -87,7 +102,7 @@ async function readHost(host: Host, { members }: Cluster): Promise<RebuildHost> 
     member ? listStaleKeys(host, { ...host, node: member.id }) : [],
     readOldData(host, dataRoot),
   ]);
-  return { configuredId: find('cluster.node_id') ?? host.node, staleKeys, data };
+  return { configuredId: find('cluster.node_id') ?? host.node, isRunning, staleKeys, data };
 }
 
 async function readOldData(host: Host, dataRoot: string): Promise<OldData | null> {
@@ -96,10 +111,11 @@ pwd -P
 cat node.json 2> /dev/null | tr -d '\\n'; echo
 echo "$(find "$(pwd -P)" -not -user engram -printf '%p belongs to %u' -quit)"
 mountpoint -q . && echo mounted || echo
-echo $(($(df -k --output=avail . | tail -n 1) - $(du -sk | cut -f 1)))`;
+echo $(($(df -k --output=avail . | tail -n 1) - $(du -sk | cut -f 1)))
+${findCopyScript}`;
   const out = await runAsRoot(host, `read ${dataRoot}`, script, [dataRoot]);
   if (out.trim() === '') return null;
-  const [path = '', identity = '', foreignFile = '', mounted, spare] = out.split('\n');
+  const [path = '', identity = '', foreignFile = '', mounted, spare, copy] = out.split('\n');
   const { cluster_id: clusterId } = parseFields(identity);
   return {
     path,
@@ -107,6 +123,7 @@ echo $(($(df -k --output=avail . | tail -n 1) - $(du -sk | cut -f 1)))`;
     foreignFile,
     isMountPoint: mounted === 'mounted',
     spareKiB: Number(spare),
+    isSaved: Boolean(copy),
   };
 }
 

@@ -196,8 +196,10 @@ export function rebuild(process, { nodes: [node], options }) {
       foreignFile: '',
       isMountPoint: false,
       spareKiB: 2 ** 20,
+      isSaved: false,
     };
-    return { configuredId: node, staleKeys: [], data: login(site, node).data && old };
+    const data = login(site, node).data && old;
+    return { configuredId: node, isRunning: false, staleKeys: [], data };
   };
   const access = {
     measure,
