@@ -104,7 +104,8 @@ async function verify(
       : faults.map((fault) => `${snapshot_id} ${node_id}: ${fault}`),
   );
   const damaged = unreadable.map((path) => `\`${path}\` is not the manifest of an export`);
-  return { ok, text: `${[...lines, ...damaged].join('\n')}\n` };
+  const conclusion = ok ? [] : ['The backup is damaged'];
+  return { ok, text: `${[...lines, ...damaged, ...conclusion].join('\n')}\n` };
 }
 
 async function list(

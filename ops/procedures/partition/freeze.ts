@@ -51,12 +51,14 @@ export type FreezeTask = SaveTask | { readonly what: string; readonly kind: 'fre
 
 export type UnfreezeTask = { readonly what: string; readonly node: string };
 
+/** `typed` is the side as the operator has spelled it. The plan and the result repeat it, so that a page can compare the two. */
 export function freezeRules(
   named: readonly string[],
+  typed = named.join(','),
 ): Rules<FreezeState, FreezeTask, FreezeOutcome> {
   return {
     work: () => ({ why: `freeze ${named.join(',')}`, nodes: named, isRepair: true }),
-    plan: (state) => planFreeze(state, named),
+    plan: (state) => planFreeze(state, named, typed),
     verify: ({ nodes, copies }, before) => {
       const saves = listSaves(before);
       const faults = [
@@ -69,7 +71,7 @@ export function freezeRules(
         ...listObstacles(before),
       ];
       return judge(faults, {
-        text: `Frozen and saved: ${named.join(',')}`,
+        text: `Frozen and saved: ${typed}`,
         json: { frozen: named, copies: saves.map(nameCopy) },
       });
     },
@@ -83,7 +85,10 @@ export function freezeRules(
   };
 }
 
-export function unfreezeRules(named: readonly string[]): Rules<Partition, UnfreezeTask> {
+export function unfreezeRules(
+  named: readonly string[],
+  typed = named.join(','),
+): Rules<Partition, UnfreezeTask> {
   const listFrozen = ({ nodes }: Partition) =>
     listSideIds(nodes.filter(({ id, isFrozen }) => isFrozen && named.includes(id)));
   return {
@@ -104,7 +109,7 @@ export function unfreezeRules(named: readonly string[]): Rules<Partition, Unfree
           .map((node) => `${node} does not answer`),
       ];
       return judge(faults, {
-        text: `No longer frozen: ${named.join(',')}`,
+        text: `No longer frozen: ${typed}`,
         json: { unfrozen: named },
       });
     },
@@ -135,7 +140,11 @@ export function nameCopy({ kind, node, target }: SaveTask): string {
   return kind === 'copy-files' ? `${node}:${target}` : target;
 }
 
-function planFreeze(state: FreezeState, named: readonly string[]): ProcedurePlan<FreezeTask> {
+function planFreeze(
+  state: FreezeState,
+  named: readonly string[],
+  typed: string,
+): ProcedurePlan<FreezeTask> {
   requireNamed(state, named, 'name the side to freeze');
   const sides = groupSides(state.nodes);
   const losers = sides.filter((side) => side.some(({ id }) => named.includes(id)));
@@ -145,8 +154,7 @@ function planFreeze(state: FreezeState, named: readonly string[]): ProcedurePlan
     requireWholeSide(side, named, state);
   }
   return {
-    // The side is spelled as it was typed, so that a page can compare the two.
-    title: `freeze ${named.join(',')}, and save ${named.length === 1 ? 'its' : 'their'} data`,
+    title: `freeze ${typed}, and save ${named.length === 1 ? 'its' : 'their'} data`,
     tasks: [{ kind: 'freeze', what: `Make ${joinNames(named)} read-only` }, ...listSaves(state)],
     notes: [
       ...losers.map((side) => `Reason: ${explainChoice(side, state)}`),

@@ -65,7 +65,7 @@ export async function freezeSide(side: string, options: WorkOptions): Promise<vo
     },
   };
   await runProcedure<FreezeState & Reachable, FreezeTask, FreezeOutcome>(
-    { rules: freezeRules(named), access },
+    { rules: freezeRules(named, side), access },
     openTerminal(connection),
     options,
   );
@@ -79,7 +79,7 @@ export async function unfreezeSide(side: string, options: WorkOptions): Promise<
     measure: () => readPartition(connection),
   };
   await runProcedure<Partition & Reachable, UnfreezeTask, Partition>(
-    { rules: unfreezeRules(named), access },
+    { rules: unfreezeRules(named, side), access },
     openTerminal(connection),
     options,
   );
