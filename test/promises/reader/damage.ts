@@ -68,7 +68,7 @@ function findWord(word: string): RegExp {
   return new RegExp(`(?<![\\w-])${word.replaceAll(/[^\w\s]/g, '\\$&')}(?![\\w-])`, 'g');
 }
 
-function replaceWord(output: string, word: string, other: string): string {
+export function replaceWord(output: string, word: string, other: string): string {
   return output.replaceAll(findWord(word), other);
 }
 
