@@ -64,7 +64,8 @@ function chooseStop(
   const advice = isSilent
     ? 'the table has no row `no answer`'
     : `no row that stops matches. If this is an answer, declare it with ${suggestExit(seen)}`;
-  const message = `${problem}, and ${advice}`;
+  // The advice is for the page's writer.
+  const message = seen.isPasted ? problem : `${problem}, and ${advice}`;
   return { mismatches: [{ expectation: 'decision', span: decision.span, message, diff: [] }] };
 }
 

@@ -3,6 +3,7 @@ import { type ExpectedExit, listAnsweringCodes, listExitCodes } from '../model/e
 import type { Observation } from '../model/observation.ts';
 import { cutQuote } from './matchers/row-line.ts';
 import { renderLines } from './matchers/shown-lines.ts';
+import { usesPsql } from './notices.ts';
 import { decode, quoteValue } from './printable.ts';
 
 export interface Asked {
@@ -90,8 +91,7 @@ const sqlError = /^(?:psql:\S* )?(?:(?:ERROR|FATAL|PANIC): |error: )/;
 
 /** A paste has no exit code, and the rows of an earlier statement may well match the page. */
 export function findPastedSqlError(asked: Asked, seen: Seen): string | undefined {
-  const isSql = asked.language === 'sql' || /\bpsql\b/.test(asked.code);
-  if (!isSql || !seen.isPasted || expectsFailure(asked)) return undefined;
+  if (!usesPsql(asked) || !seen.isPasted || expectsFailure(asked)) return undefined;
   const line = readLines(seen.stdout).find((each) => sqlError.test(each));
   return line === undefined ? undefined : quoteValue(line, 120);
 }

@@ -201,7 +201,8 @@ function matchStream(
   variables: Variables,
   engines: Engines,
 ): MatchResult {
-  const stream = observation.isPasted ? 'stdout' : expectation.stream;
+  const isMerged = observation.isPasted && observation.stderr.length === 0;
+  const stream = isMerged ? 'stdout' : expectation.stream;
   const result = matchOutput(expectation, observation[stream], variables, engines);
   if (stream === 'stdout') return result;
   if (result.unjudged !== undefined) return { unjudged: onStandardError(result.unjudged) };

@@ -6,6 +6,7 @@ import { judgeObservation } from './judge-observation.ts';
 import { parseJson, toJson } from './matchers/json-value.ts';
 import type { Variables } from './matchers/placeholder.ts';
 import { regexFlags } from './matchers/regex.ts';
+import { separateNotices } from './notices.ts';
 
 export interface PastedVerdict {
   /** Empty if the output is as expected. */
@@ -20,17 +21,18 @@ export async function judgePasted(
   text: string,
   variables: Variables,
 ): Promise<PastedVerdict> {
+  const { stdout, stderr } = separateNotices(step, text);
   const observation: Observation = {
     isPasted: true,
     ending: { kind: 'completed', exitCode: 0 },
-    stdout: new TextEncoder().encode(text),
-    stderr: new Uint8Array(),
+    stdout: new TextEncoder().encode(stdout),
+    stderr: new TextEncoder().encode(stderr),
     droppedStdoutBytes: 0,
     droppedStderrBytes: 0,
     durationMs: 0,
   };
   const engines = {
-    runJq: await askJqAhead(step, text),
+    runJq: await askJqAhead(step, stdout),
     testRegex: (pattern: string, output: string) => new RegExp(pattern, regexFlags).test(output),
   };
   const verdict = judgeObservation(step, observation, variables, engines);

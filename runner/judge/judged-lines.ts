@@ -50,3 +50,11 @@ function findInAnyOrder(
 ): Iterable<number> {
   return [...pairRows(sample, lines, values).partners.values()].filter((at) => lines[at] !== '');
 }
+
+/** Returns whether a line of a sample has words of the page, and not only placeholders. */
+export function hasWording(line: TextLine): boolean {
+  return (
+    line.kind === 'pieces' &&
+    line.pieces.some((piece) => typeof piece === 'string' && piece.trim() !== '')
+  );
+}

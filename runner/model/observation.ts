@@ -44,7 +44,7 @@ export interface FailedCommand {
 
 /** Result of one attempt, before it is judged. */
 export interface Observation {
-  /** A reader has copied it from a terminal. `stdout` then has both streams, and the exit code and the duration are unknown. */
+  /** A reader has copied it from a terminal. `stdout` then has both streams, except for psql's notices, and the exit code and the duration are unknown. */
   readonly isPasted?: true;
   readonly ending: Ending;
   /** The first one that the step has started with `&`, if any. */

@@ -49,11 +49,16 @@ export const incidentLabels = {
   'result.otherSubject': 'This output is about `{{found}}`, but your {{name}} is `{{expected}}`.',
   'result.ifOther':
     'The cause can be elsewhere than the symptom. If you go on, the next commands will act on `{{found}}`.',
+  'result.otherCommand': 'Your text has output of `{{found}}`, which is not this step’s command.',
+  'result.ifOtherCommand':
+    'Run the command above, and paste only that, from the command to the next prompt.',
+  'result.repeated': 'Your text has several runs of this command, and only the last was checked.',
+  'result.ifRepeated': 'An earlier run may have changed something too, so read its output first.',
   'result.cut': 'Your text ends in `{{found}}`, which may be cut short.',
   'result.pasteWhole': 'Paste everything from the command to the next prompt.',
   'result.hasError': 'This reads like an error: `{{found}}`',
   'result.ifError': 'If the command has failed, fix that and run it again.',
-  'result.lacks': 'It does not mention `{{value}}`. Is it the output for another {{name}}?',
+  'result.lacks': 'It does not mention `{{value}}`. Is it the output of another run?',
   'next.lead': 'Next:',
   'next.undo': 'Undo the change in “{{title}}”',
   'next.again': '{{title}}, again',

@@ -1,6 +1,6 @@
 // Says in one sentence what a step's output must be like. Returns HTML.
 
-import type { Step } from '../../runner/index.ts';
+import type { Placeholder, Step } from '../../runner/index.ts';
 import { useHtmlLabels } from '../labels/html.ts';
 import { outputLabels } from '../labels/output.ts';
 import { english, type Wording } from '../labels/translate.ts';
@@ -31,7 +31,9 @@ function clauseOf(
     case 'text':
       return clauseOfText(expectation, wording);
     case 'absent': {
-      const lines = expectation.lines.map(({ pieces }) => code(sampleLine(pieces, wording)));
+      const lines = expectation.lines.map(({ pieces }) =>
+        code(sampleLine(pieces.map(elide), wording)),
+      );
       return t('condition.hasNo', { text: inList(lines, wording, 'disjunction') });
     }
     case 'json': {
@@ -56,7 +58,7 @@ function clauseOfText(
   const t = useHtmlLabels(outputLabels, wording);
   const lines = expectation.lines.flatMap((line) =>
     line.kind === 'pieces' && !['', '<any>'].includes(line.source.trim())
-      ? code(sampleLine(line.pieces, wording))
+      ? code(sampleLine(line.pieces.map(elide), wording))
       : [],
   );
   const [text] = lines;
@@ -68,6 +70,11 @@ function clauseOfText(
   if (lines.length > 1 || last === 'any-lines')
     return t('condition.has', { text: some(lines, 'lines', wording) });
   return t(first === 'any-lines' ? 'condition.endsWith' : 'condition.is', { text });
+}
+
+/** In a sentence, an ellipsis stands for text that does not matter. */
+function elide(piece: string | Placeholder): string | Placeholder {
+  return typeof piece !== 'string' && ['<any>', '<word>'].includes(piece.source) ? '…' : piece;
 }
 
 function some(all: readonly string[], noun: 'lines' | 'fields', wording: Wording): string {

@@ -2,6 +2,8 @@
 import { canJudgePasted } from '../../judge/can-judge-pasted.ts';
 import { findErrorLine } from '../../judge/command-failure.ts';
 import { judgePasted, type PastedVerdict } from '../../judge/judge-pasted.ts';
+import { findJudgedLines, hasWording } from '../../judge/judged-lines.ts';
+import { findRefusal } from '../../judge/refusal.ts';
 import { hasMask, maskForms } from '../../mask/secrets.ts';
 import { withheldOutput } from '../../mask/unknown-secret.ts';
 import { describeWhen } from '../../model/decision.ts';
@@ -13,8 +15,9 @@ import type { Values } from '../../plan/walk/state.ts';
 import { listPlaceholders } from './captures.ts';
 import { findDoubt } from './doubt.ts';
 import { type Doubt, type EntryOf, omitPaste, shortenOutput } from './entries.ts';
+import { explainMismatch } from './mismatch.ts';
 import { offerStep } from './offer.ts';
-import { isOnlyCommand, readPaste } from './pasted-output.ts';
+import { readPaste } from './pasted-output.ts';
 import { Replay } from './replay.ts';
 import type { LoggedVisit } from './visit.ts';
 
@@ -51,12 +54,10 @@ export async function answerWithOutput(
   const { file, steps } = block;
   const [step] = steps;
   const offer = offerStep(replay, file, steps);
-  const { command, values, needs } = offer;
-  const lines = command.text.split('\n');
-  if (isOnlyCommand(pasted, lines))
-    return { entries: [], problems: [], secrets: [], isCommand: true };
+  const { values, needs } = offer;
+  const paste = readPaste(pasted, steps, offer);
+  if (paste.isOnlyCommand) return { entries: [], problems: [], secrets: [], isCommand: true };
 
-  const paste = readPaste(pasted, lines);
   const { output } = paste;
   const { problems, row, captured, ...verdict } = await judgeBlock(block, output, values);
   const doubt =
@@ -89,7 +90,7 @@ export async function answerWithOutput(
     });
   return {
     entries: [...entries, ...(await reuseOutput(replay, entries, output))],
-    problems: problems.map((problem) => fillPlaceholders(problem, isSecret ? {} : values)),
+    problems: explainMismatch(step, paste, isSecret ? {} : values, problems),
     secrets: Object.keys(captured).filter((name) => secrets.includes(name)),
   };
 }
@@ -150,13 +151,6 @@ async function reuseOutput(
     .map(({ output: _, ...entry }): Result => ({ ...entry, source: 'reuse' }));
 }
 
-/** Puts the values into a message, because a reader expects `db-c restarted`, where the page has `<$NODE> restarted`. */
-function fillPlaceholders(message: string, values: Values): string {
-  return message.replaceAll(/<\$(\w+)>/g, (whole, name: string) =>
-    Object.hasOwn(values, name) ? String(values[name]).replaceAll('`', "'") : whole,
-  );
-}
-
 /**
  * Judges the output without its first or its last lines, and returns the verdict if it then passes. A terminal also shows
  * standard error, such as a login banner, and only the reader can tell that from wrong output.
@@ -169,13 +163,28 @@ async function judgeWithoutNotes(
   if (step.decision || step.expectations.some(({ kind }) => kind === 'absent')) return undefined;
   const lines = output.split('\n');
   if (findErrorLine(step.code, output) !== undefined) return undefined;
+  if (findRefusal(step.refusals, output) !== undefined) return undefined;
   for (let count = 1; count < Math.min(lines.length, noteLinesMax); count++) {
-    for (const rest of [lines.slice(count), lines.slice(0, -count)]) {
+    for (const [rest, notes] of [
+      [lines.slice(count), lines.slice(0, count)],
+      [lines.slice(0, -count), lines.slice(-count)],
+    ] as const) {
       const verdict = await judgePasted(step, rest.join('\n'), values);
-      if (verdict.problems.length === 0) return verdict;
+      if (verdict.problems.length === 0)
+        return beginsAgain(step, notes, values) ? undefined : verdict;
     }
   }
   return undefined;
+}
+
+/** A line like one of the sample is no note. It belongs to another run, which may have ended otherwise. */
+function beginsAgain(step: Step, notes: readonly string[], values: Values): boolean {
+  const worded = step.expectations.map((each) =>
+    each.kind === 'text' ? { ...each, lines: each.lines.filter(hasWording) } : each,
+  );
+  return [...findJudgedLines({ ...step, expectations: worded }, notes, values)].some(
+    (at) => at >= 0,
+  );
 }
 
 /** The reader has judged the output, and has chosen `row` if the step has a table. */

@@ -1,14 +1,17 @@
 // Decides when pasted output must not lead on by itself, although the judge has accepted it. A browser sees neither an
 // exit code nor where a paste has come from, so it asks the reader.
 import { findErrorLine } from '../../judge/command-failure.ts';
-import { findJudgedLines } from '../../judge/judged-lines.ts';
-import { allSteps } from '../../model/outline.ts';
+import { findJudgedLines, hasWording } from '../../judge/judged-lines.ts';
+import { expectedExitOf } from '../../model/exit-code.ts';
+import { allSteps, findHeading, stepsBelow } from '../../model/outline.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
-import { classOf } from '../../model/step-class.ts';
+import { classOf, isChange } from '../../model/step-class.ts';
 import { usedNames } from '../../model/used-names.ts';
+import { targetOf } from '../../plan/library.ts';
 import type { Values } from '../../plan/walk/state.ts';
 import { listPlaceholders } from './captures.ts';
 import { quoteWord } from './command.ts';
+import { squeeze } from './echo.ts';
 import type { Doubt } from './entries.ts';
 import { readMoment } from './moment.ts';
 import type { Offer } from './offer.ts';
@@ -27,7 +30,11 @@ interface Judged {
 /** Returns the reason to ask the reader about output that has not failed, if there is one. */
 export function findDoubt(replay: Replay, judged: Judged): Doubt | undefined {
   const { step, paste, row } = judged;
-  const line = isRecognized(step, row) ? undefined : findErrorLine(step.code, paste.output);
+  if (paste.otherCommand !== undefined) return { kind: 'other-command', found: paste.otherCommand };
+  // The first run of a change may have done what the last one no longer shows.
+  if (paste.runs > 1 && classOf(step) !== 'read-only') return { kind: 'repeated' };
+  const unread = isRecognized(step, row) ? findAftermath(judged) : paste.output;
+  const line = findErrorLine(step.code, unread);
   if (line !== undefined) return { kind: 'error', found: line };
   // The command above the output and the prompt below it show that all of it is there, and that it is about these values.
   if (paste.isWhole) return undefined;
@@ -39,6 +46,7 @@ export function findDoubt(replay: Replay, judged: Judged): Doubt | undefined {
     findOtherSubject(replay, judged) ??
     findOtherLink(judged) ??
     findUnnamedSubject(judged) ??
+    findUnnamedAlert(replay, judged) ??
     (acceptsAnything(step, row) ? { kind: 'unrecognized' } : undefined)
   );
 }
@@ -47,14 +55,16 @@ export function findDoubt(replay: Replay, judged: Judged): Doubt | undefined {
 function isRecognized({ decision, expectations }: Step, row: number | undefined): boolean {
   if (decision?.rows[row ?? -1]?.when.kind === 'lines') return true;
   return expectations.some((each) =>
-    each.kind === 'text'
-      ? each.lines.some((line) => line.kind === 'pieces' && line.pieces.some(isWording))
-      : 'stream' in each && each.kind !== 'absent',
+    each.kind === 'text' ? each.lines.some(hasWording) : 'stream' in each && each.kind !== 'absent',
   );
 }
 
-function isWording(piece: unknown): boolean {
-  return typeof piece === 'string' && piece.trim() !== '';
+/** Returns what a change has printed below the last line of its sample. A run would see from the exit code if that is an error. */
+function findAftermath({ step, offer, paste }: Judged): string {
+  if (step.decision || !isChange(step) || expectedExitOf(step) !== 0) return '';
+  const lines = paste.output.split('\n');
+  const last = Math.max(...findJudgedLines(step, lines, offer.values));
+  return last < 0 ? '' : lines.slice(last + 1).join('\n');
 }
 
 /** Returns whether the step would have ended in this way for almost any output. */
@@ -67,10 +77,10 @@ function acceptsAnything({ decision, expectations }: Step, row: number | undefin
 /** A selection that begins above the command shows the values with which it has run. */
 function findOtherValue({ offer, paste }: Judged): Doubt | undefined {
   for (const [name, expected] of Object.entries(offer.values)) {
-    const [, found] =
-      new RegExp(`(?:^|[$#%>❯] )export ${name}=([^$\\n]+)$`, 'm').exec(paste.text) ?? [];
-    if (found !== undefined && found.trim() !== quoteWord(expected))
-      return { kind: 'other-value', name, found: found.trim(), expected };
+    const assignment = new RegExp(`^(?:(?:export )?${name}=|\\\\set ${name} )([^$]+)$`);
+    const found = paste.typed.flatMap((line) => assignment.exec(line)?.[1] ?? []).at(-1);
+    if (found !== undefined && squeeze(found) !== squeeze(quoteWord(expected)))
+      return { kind: 'other-value', name, found, expected };
   }
   return undefined;
 }
@@ -112,13 +122,32 @@ function findUnnamedSubject({ step, offer, paste, row = -1 }: Judged): Doubt | u
 
 /** The command asks about an alert, and the output names only another. */
 function findOtherAlert({ library }: Replay, { offer, paste }: Judged): Doubt | undefined {
-  const listAlerts = (text: string) => text.split(/\W+/).filter((word) => library.alerts.has(word));
-  const asked = listAlerts(offer.command.text);
-  const named = listAlerts(paste.output);
+  const asked = listAlerts(library, offer.command.text);
+  const named = listAlerts(library, paste.output);
   const [[expected], [found]] = [asked, named];
   if (expected === undefined || found === undefined) return undefined;
   if (named.some((alert) => asked.includes(alert))) return undefined;
   return { kind: 'other-value', name: 'ALERT', found, expected };
+}
+
+/** The row leads to a destructive step, and nothing shows that the output is about the alert that the command has asked about. */
+function findUnnamedAlert({ library }: Replay, judged: Judged): Doubt | undefined {
+  const { file, step, offer, paste, row = -1 } = judged;
+  const chosen = step.decision?.rows[row];
+  const [expected] = listAlerts(library, offer.command.text);
+  if (chosen === undefined || chosen.action === 'stop' || expected === undefined) return undefined;
+  if (listAlerts(library, paste.output).length > 0) return undefined;
+  const page = targetOf(library.getPage(file), chosen, library);
+  if (page === undefined) return undefined;
+  const heading = findHeading(page, chosen.link?.anchor ?? '');
+  const steps = heading ? stepsBelow(page, heading) : allSteps(page);
+  return steps.some((each) => classOf(each) === 'destructive')
+    ? { kind: 'unnamed', name: 'ALERT', expected }
+    : undefined;
+}
+
+function listAlerts({ alerts }: Replay['library'], text: string): readonly string[] {
+  return text.split(/\W+/).filter((word) => alerts.has(word));
 }
 
 /** A destructive step uses a moment, and the lines by which this one was judged have only other times. */

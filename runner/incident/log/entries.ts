@@ -65,8 +65,12 @@ const ofRunner = {
 const doubtSchema = z.discriminatedUnion('kind', [
   /** Any text would have given this result, so it may not be the output of this command at all. */
   z.object({ kind: z.literal('unrecognized') }),
+  /** The paste has several runs of a command that is not read-only. */
+  z.object({ kind: z.literal('repeated') }),
   /** The paste ends in the value `found`, which may be incomplete, or it has the line `found`, which reads like an error. */
   z.object({ kind: z.enum(['cut', 'error']), found: z.string() }),
+  /** The paste has output of the command `found`, which is not the step's. */
+  z.object({ kind: z.literal('other-command'), found: z.string() }),
   /** The line that has decided does not name the value that the command has asked about. */
   z.object({ kind: z.literal('unnamed'), name, expected: z.string() }),
   /** The paste is about another value. With `other-subject`, later commands would act on that one. */

@@ -1,88 +1,121 @@
 // Finds the output of a command in what a reader has copied from a terminal.
-
-/**
- * Matches the prompts of bash, zsh and their common themes, such as `ops@db-a:~$`, `bash-5.2#`, `laptop%` or `~/src ❯`,
- * and those of psql, such as `shop=#`. A line that ends in `97%` is output.
- */
-const nextPrompt =
-  /^(?:(?:\(\S+\) )?\[?[\w.-]+@[\w.-]+(?:[: ].*)?(?:[$#]|(?<!\d ?)%)|(?:ba)?sh-[\d.]+[$#]|[a-z][\w.-]*[a-z]%|(?:~\S* ?)?[$%]|.*❯|➜ .*|[\w-]+=[*!]?[#>])$/;
+import { usesPsql } from '../../judge/notices.ts';
+import type { Step } from '../../model/runbook.ts';
+import { listScriptLines, type Script, type ScriptLine } from './echo.ts';
+import type { Offer } from './offer.ts';
+import { isComplete, readTranscript, type Transcript, type Turn } from './transcript.ts';
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: a color code begins with the escape character
 const colorCode = /\x1b\[[\d;]*m/g;
 
-/** Some prompts take a line or two of their own. Further down, the output may quote the command. */
-const promptLinesMax = 2;
+/** Matches a variable of the shell or of psql, such as `$NODE`, `${NODE:?}` or `:'NODE'`. */
+const variable = /\$(\w+)|\$\{(\w+)(?::\?)?\}|(?<!:):['"]?(\w+)/g;
 
 export interface Paste {
-  /** This is all that was pasted, without colors. */
-  readonly text: string;
-  /** This is the part that the command has printed. */
+  /** This is the part that the command has printed, in its last run. */
   readonly output: string;
+  /** These are the lines that were typed, up to the end of that run. */
+  readonly typed: readonly string[];
+  /** The paste shows this many runs of the command. */
+  readonly runs: number;
+  /** The paste has the output of this other command, or of only this part of the step's own. */
+  readonly otherCommand: string | undefined;
   /** The last line of the output is complete, because a line break follows it. */
   readonly hasLineEnd: boolean;
-  /** It begins with all lines of the command, and ends with the next prompt. */
+  /** It has all lines of the command above the output, and the next prompt below it. */
   readonly isWhole: boolean;
+  /** It ends with the command, which is what the clipboard holds after Copy. One that has printed nothing is followed by a prompt. */
+  readonly isOnlyCommand: boolean;
 }
 
 /**
- * Finds the output in a selection from a terminal, which often begins with the command and ends with the next prompt. The
- * command must go: `… && echo restarted` would fit the row for `restarted`.
+ * Finds the output in a selection from a terminal, which may have prompts, several runs and other commands. What was
+ * typed must go: `… && echo restarted` would fit the row for `restarted`.
  */
-export function readPaste(pasted: string, command: readonly string[]): Paste {
+export function readPaste(
+  pasted: string,
+  steps: readonly Pick<Step, 'code' | 'language'>[],
+  offer: Pick<Offer, 'command' | 'values'>,
+): Paste {
   const text = pasted.replaceAll(colorCode, '').replaceAll(/\r\n?/g, '\n');
-  const written = command.filter((line) => line.trim() !== '');
-  const echoed: string[] = [];
-  let rest = text;
-  let prompt: string | undefined;
-  for (const line of written) {
-    const echo = findEcho(line, rest);
-    if (echo === undefined) continue;
-    echoed.push(line);
-    prompt ||= echo.prompt;
-    rest = rest.slice(echo.length);
-  }
-  const lines = rest.trimEnd().split('\n');
-  const last = lines.at(-1) ?? '';
-  const hasPrompt = (last !== '' && last === prompt) || nextPrompt.test(last);
-  if (hasPrompt) lines.pop();
+  const lines = text.trimEnd().split('\n');
+  const pastes = listScripts(steps, offer).map((spelling) => {
+    const script = listScriptLines(spelling);
+    const transcript = readTranscript(trimEnds(lines), script, steps.some(usesPsql));
+    return findOutput(transcript, script, /\n\s*$/.test(text));
+  });
+  const [copied, ...others] = pastes as [Paste, ...Paste[]];
+  return copied.runs > 0 ? copied : (others.find(({ runs }) => runs > 0) ?? copied);
+}
 
-  // After a prompt of an unknown form, the command is still there. Only a long line can be told from output then.
-  const long = written.filter((line) => !echoed.includes(line) && line.trim().length > 20);
-  const lastEcho = lines
-    .slice(0, command.length + promptLinesMax)
-    .findLastIndex((line) => long.some((each) => line.trimEnd().endsWith(each.trim())));
+function trimEnds(lines: readonly string[]): readonly string[] {
+  return lines.map((line) => line.trimEnd());
+}
+
+/** A reader copies the command, or types it with the values in place of its variables. */
+function listScripts(
+  steps: readonly Pick<Step, 'code'>[],
+  { command, values }: Pick<Offer, 'command' | 'values'>,
+): readonly Script[] {
+  const split = (texts: readonly string[]) => texts.flatMap((text) => text.split('\n'));
+  const [above, below] = [split(command.above), split(command.below)];
+  const code = split(steps.map((step) => step.code));
+  const filled = code.map((line) =>
+    line.replaceAll(variable, (whole, plain, braced, ofPsql) => {
+      const name = plain ?? braced ?? ofPsql;
+      return Object.hasOwn(values, name) ? String(values[name]) : whole;
+    }),
+  );
+  return [
+    { above, code, below },
+    { above: [], code: split(filled), below: [] },
+    // While a value is missing, the Copy button gives a message in place of the code.
+    ...(command.missing.length > 0 ? [{ above: [], code: [command.text], below: [] }] : []),
+  ];
+}
+
+function findOutput(
+  { head, turns, isClosed }: Transcript,
+  script: readonly ScriptLine[],
+  endsWithLineBreak: boolean,
+): Paste {
+  const runs = turns.filter((turn) => isComplete(turn, script));
+  const others = turns.filter(
+    (turn, at) => !runs.includes(turn) && hasOutput(turn) && !startsPsql(turn, turns[at + 1]),
+  );
+  const judged = runs.at(-1) ?? others.at(-1) ?? (head.join('') === '' ? turns.at(-1) : undefined);
+  const other = others.at(-1) ?? (runs.length === 0 ? judged : undefined);
+  const isFollowed = isClosed || (judged !== undefined && judged !== turns.at(-1));
+  const printed = judged === undefined ? head : judged.printed;
+  // A prompt of two lines has left its first one above the command, and again below the output.
+  const hasPromptLine = judged && isFollowed && isPromptLine(head.at(-1), printed.at(-1));
+  const output = printed.slice(0, hasPromptLine ? -1 : undefined).join('\n');
+  const until = judged === undefined ? 0 : turns.indexOf(judged) + 1;
   return {
-    text,
-    output: lines.slice(lastEcho + 1).join('\n'),
-    hasLineEnd: hasPrompt || /\n\s*$/.test(rest),
-    isWhole: hasPrompt && echoed.length === written.length,
+    output: output.trimEnd(),
+    typed: turns.slice(0, until).flatMap(({ typed }) => typed),
+    runs: runs.length,
+    otherCommand: other?.command,
+    hasLineEnd: isFollowed || endsWithLineBreak,
+    isWhole: isFollowed && judged?.echoed?.length === script.length,
+    isOnlyCommand: runs.length > 0 && !isFollowed && output.trim() === '',
   };
 }
 
-/** Finds a line of the command at the start of the text, where the terminal has shown it after a prompt. */
-function findEcho(line: string, text: string): { prompt?: string; length: number } | undefined {
-  // A terminal may wrap a line anywhere, so the pattern allows white space between any two characters.
-  const characters = Array.from(line.replaceAll(/\s/g, ''), escapeCharacter);
-  const prompt = '(?:[^\\n]*[$#%>❯] )?';
-  // An empty line of the command has left only a prompt.
-  const pattern = `^(?:[^\\n]*[$#%>❯] \\n)?\\s*(${prompt})\\s*${characters.join('\\s*')}[ \\t]*(?:\\n|$)`;
-  const [echo, before = ''] = new RegExp(pattern, 'u').exec(text) ?? [];
-  return echo === undefined ? undefined : { prompt: before.trim(), length: echo.length };
+/** Matches the first line of a prompt that has two, which names the folder or the user, as `~/src on main` does. */
+const promptHeading = /^(?:~|[┌╭]|\S+@\S+[: ].*[~/]|\S+ on )/;
+
+function isPromptLine(above: string | undefined, below: string | undefined): boolean {
+  return above !== undefined && above === below && promptHeading.test(above);
 }
 
-function escapeCharacter(character: string): string {
-  return `\\u{${character.codePointAt(0)?.toString(16)}}`;
+function hasOutput({ printed }: Turn): boolean {
+  return printed.some((line) => line !== '');
 }
 
-/**
- * Returns whether the text is only the command, which is what the clipboard holds after Copy. A command that has
- * printed nothing would be followed by a prompt.
- */
-export function isOnlyCommand(pasted: string, command: readonly string[]): boolean {
-  const squeeze = (text: string) => text.replaceAll(/\s/g, '');
-  const last = squeeze(command.at(-1) ?? '');
-  if (last === '' || !squeeze(pasted).endsWith(last)) return false;
-  return readPaste(pasted, command).output.trim() === '';
+/** The command with which a reader starts psql prints only a greeting. */
+function startsPsql(turn: Turn, next: Turn | undefined): boolean {
+  return !turn.isInPsql && next?.isInPsql === true;
 }
 
 /** Matches `bash: jq: command not found`, `sh: 1: jq: not found` and `zsh: command not found: jq`. */

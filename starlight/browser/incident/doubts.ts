@@ -55,15 +55,15 @@ function wordDoubt(doubt: Doubt, visit: LoggedVisit): readonly string[] {
       title ? t('result.ifReal', { consequence }) : t('result.notChecked'),
     ];
   }
+  if (doubt.kind === 'repeated') return [t('result.repeated'), t('result.ifRepeated')];
   if (doubt.kind === 'unnamed')
     return [
-      t('result.lacks', {
-        name: nameVariable(doubt.name),
-        value: doubt.expected.replaceAll('`', "'"),
-      }),
+      t('result.lacks', { value: doubt.expected.replaceAll('`', "'") }),
       t('result.pasteWhole'),
     ];
   const found = doubt.found.replaceAll('`', "'");
+  if (doubt.kind === 'other-command')
+    return [t('result.otherCommand', { found }), t('result.ifOtherCommand')];
   if (!('name' in doubt))
     return doubt.kind === 'cut'
       ? [t('result.cut', { found }), t('result.pasteWhole')]
@@ -81,14 +81,14 @@ function wordDoubt(doubt: Doubt, visit: LoggedVisit): readonly string[] {
 
 /** In a loop, the terminal still has the output for the node before. */
 export function describeUnmentioned(
-  { offer }: StepView,
+  { offer, remarks }: StepView,
   { entry, step }: LoggedVisit,
 ): readonly Line[] {
   const output = (entry.kind === 'result' && entry.output) || '';
   // A refusal says what is wrong, and need not name the value.
   if (output.split('\n').some((line) => step.refusals?.some((start) => line.startsWith(start))))
     return [];
-  return Object.entries(listUnmentioned(step, output, offer.values)).map(([name, value]) =>
-    withCode(t('result.lacks', { name: nameVariable(name), value })),
-  );
+  return Object.values(listUnmentioned(step, output, offer.values))
+    .filter((value) => !remarks.some((remark) => remark.includes(`\`${value}\``)))
+    .map((value) => withCode(t('result.lacks', { value })));
 }

@@ -56,7 +56,7 @@ test('a complaint has the reader’s value in place of its variable', async () =
     { file: 'p.md', steps: [step] },
     'db-a started',
   );
-  expect(problems.join()).toContain('db-b started');
+  expect(problems).toEqual(['This output is for `db-a`, and you have chosen `db-b` as NODE']);
 });
 
 const diagnosis = page
@@ -103,4 +103,58 @@ test('the log says that the reader has gone on against a failed check, but not a
   const words = 'Went on although the output of `start` had failed';
   expect(await finish((reader) => reader.click('start'))).toContain(words);
   expect(await finish((reader) => reader.paste('start', 'db-b started'))).not.toContain(words);
+});
+
+test('the end of a diagnosis leads to a destructive remedy only if it names the alert', async () => {
+  const withRemedy = diagnosis
+    .replace('word>` | Continue', 'word>` | [Wipe](#wipe)')
+    .replace('```bash name=start', '### Wipe\n\n$&');
+  const ask = async (text: string) => {
+    const reader = createReader([withRemedy], { values: { NODE: 'db-b' } });
+    return (await reader.paste('look', text))[0]?.doubt?.kind;
+  };
+  expect(await ask('stopped db-b critical')).toBe('unnamed');
+  expect(await ask('NodeDown is true\nstopped db-b critical')).toBeUndefined();
+  expect(await ask(whole('stopped db-b critical'))).toBeUndefined();
+});
+
+async function judge(sample: string, text: string) {
+  const source = page
+    .replace('rollback: None.', "rollback: None.\n  refusals: ['refused:']")
+    .replace('<$NODE> started', () => sample);
+  const replay = createReader([source], { values: { NODE: 'db-b' } }).replay();
+  const step = replay.library.findStep('p.md', 'start');
+  if (step === undefined) throw new Error('The page has no step `start`');
+  const { entries, problems } = await answerWithOutput(
+    replay,
+    { file: 'p.md', steps: [step] },
+    text,
+  );
+  return { outcome: entries[0]?.doubt?.kind ?? entries[0]?.outcome, problem: problems.join() };
+}
+
+test.each([
+  ['Welcome\nPlan: db-b\nReady', 'unjudged'],
+  ['Plan: db-b\nReady\nrefused: db-a is down', 'fail'],
+  ['Plan: db-b\nReady\nPlan: db-b\nNo room', 'fail'],
+])('only a note may be passed over, so %j is %s', async (text, outcome) => {
+  expect(await judge('Plan: <$NODE>\nReady', text)).toMatchObject({ outcome });
+});
+
+test('an error below the last line of the sample of a change raises a question', async () => {
+  const sample = '...\n<$NODE> started\n...';
+  expect(await judge(sample, 'db-b started\nerror: it has stopped again')).toMatchObject({
+    outcome: 'error',
+  });
+  expect(await judge(sample, 'error: no answer yet\ndb-b started\nAll is well')).toMatchObject({
+    outcome: 'pass',
+  });
+});
+
+test.each([
+  ['lag <integer at most 5>', 'lag 7', 'Unexpected `7`, expected a whole number of at most 5'],
+  ['<word> on <$NODE> in <any>', 'no', 'Unexpected line `no`, expected `… on db-b in …`'],
+  ['...\nfreed <bytes>\n...', 'no', 'The output has no line `freed …`'],
+])('the sample %j and the output %j get the words: %s', async (sample, text, problem) => {
+  expect(await judge(sample, text)).toEqual({ outcome: 'fail', problem });
 });

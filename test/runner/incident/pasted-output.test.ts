@@ -1,7 +1,14 @@
 import { expect, test } from 'vitest';
+import { composeCommand } from '../../../runner/incident/log/command.ts';
 import { findMissingProgram, readPaste } from '../../../runner/incident/log/pasted-output.ts';
 
 const command = 'ssh "$NODE" restart && echo restarted';
+
+function read(pasted: string, code: string) {
+  const values = { NODE: 'db-a' };
+  const offer = { values, command: composeCommand(code, [{ name: 'NODE' }], values) };
+  return readPaste(pasted, [{ code, language: 'shell' }], offer);
+}
 
 test.each([
   'denied',
@@ -10,13 +17,15 @@ test.each([
   `ops@desk:~$ NODE=db-a\n${command}\ndenied\nops@desk:~$ `,
   `❯ NODE=db-a\n❯ ${command.replace('restart ', 'res\ntart ')}\ndenied\n❯ `,
   `~/work on main\n➜  ~ ${command}\ndenied`,
+  `~/work on main\n❯ ${command}\ndenied\n~/work on main\n❯ `,
+  'ops@desk:~$ ssh db-a restart && echo restarted\ndenied\nops@desk:~$ ',
   'denied\n[root@desk ~]# ',
 ])('%j has the output `denied`', (pasted) => {
-  expect(readPaste(pasted, ['NODE=db-a', command]).output).toBe('denied');
+  expect(read(pasted, command).output).toBe('denied');
 });
 
 test.each(['  indented\n\n55%', 'restarted', ''])('the output %j stays whole', (pasted) => {
-  expect(readPaste(pasted, [command]).output).toBe(pasted);
+  expect(read(pasted, command).output).toBe(pasted);
 });
 
 test.each([
@@ -28,11 +37,11 @@ test.each([
   'bash-5.2$',
   '(venv) ops@desk:~$',
 ])('the prompt %j after the output is left out', (prompt) =>
-  expect(readPaste(`active\n${prompt} `, ['systemctl is-active db']).output).toBe('active'),
+  expect(read(`active\n${prompt} `, 'systemctl is-active db').output).toBe('active'),
 );
 
 test.each(['97%', '/dev/sda 97 %', 'ops@desk uses 97%'])('%j is no prompt', (line) => {
-  expect(readPaste(line, ['df']).output).toBe(line);
+  expect(read(line, 'df').output).toBe(line);
 });
 
 test.each([
@@ -46,4 +55,16 @@ test.each([
   ['restarted', undefined],
 ])('in `%s`, the missing program is %s', (output, program) => {
   expect(findMissingProgram(output, command)).toBe(program);
+});
+
+test.each([
+  ['for n in a b; do\n  check "$n"\ndone', 'done'],
+  ['for n in a b; do\n  check "$n"\ndone', '50% done\n100% done'],
+  ['tee app.conf <<END\nlisten_address = 0.0.0.0\nEND', 'listen_address = 0.0.0.0'],
+  ['cat app.conf', '# The port\n> quoted\n$ 5\nkey=> value\nport = 5'],
+  ['ssh db-a true', 'ops@db-a: Permission denied # of tries: 3'],
+])('of %j, the output %j is not taken for a prompt or a command', (code, output) => {
+  expect(read(output, code)).toMatchObject({ output, otherCommand: undefined });
+  const whole = `# ${code.replaceAll('\n', '\n> ')}\n${output}\n# `;
+  expect(read(whole, code)).toMatchObject({ output, otherCommand: undefined, runs: 1 });
 });

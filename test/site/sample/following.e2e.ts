@@ -34,7 +34,7 @@ test('a value from pasted output is copied with later commands', async ({ page }
 
 test('jq judges in the browser', async ({ page }) => {
   await page.goto(tabs);
-  await expect(await paste(page, 'unit', '{"up":1}')).toContainText('Unexpected false from jq');
+  await expect(await paste(page, 'unit', '{"up":1}')).toContainText('does not pass a filter');
   await expect(await paste(page, 'unit', '{"up":3}')).toContainText('Your output is as expected');
 });
 

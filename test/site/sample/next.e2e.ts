@@ -32,7 +32,7 @@ test('a row with a link leads there, and its result has no other text', async ({
 test('a plan for another value is not accepted', async ({ page }) => {
   const result = await paste(page, 'plan', 'Plan: upgrade to 0.2.0\nNothing has changed yet');
   await expect(result).toContainText('Not as expected');
-  await expect(result).toContainText('It does not mention 0.3.0');
+  await expect(result).toContainText('This output is for 0.2.0, and you have chosen 0.3.0');
   await expect(result.locator('.next')).toHaveCount(0);
 });
 
