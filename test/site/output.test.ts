@@ -52,6 +52,7 @@ test('the fields of JSON that were judged are marked', () => {
 test.each([
   [block('text expect', '...', 'done'), 'ends with done'],
   [block('text expect unordered', '...', 'a', 'b'), 'has a and b, in any order'],
+  [block('text expect', '...', '<word> done<any>'), 'ends with … done…'],
   [block('text expect'), 'is empty'],
   [
     block('text expect', 'up') + block('text expect absent stderr', 'panic'),

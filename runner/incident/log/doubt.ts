@@ -36,8 +36,8 @@ export function findDoubt(replay: Replay, judged: Judged): Doubt | undefined {
   const unread = isRecognized(step, row) ? findAftermath(judged) : paste.output;
   const line = findErrorLine(step.code, unread);
   if (line !== undefined) return { kind: 'error', found: line };
-  // The command above the output and the prompt below it show that all of it is there, and that it is about these values.
-  if (paste.isWhole) return undefined;
+  // The command above the output and the prompt below it show that all of it is there, and which values it is about.
+  if (paste.isWhole) return findOtherValue(judged);
   return (
     findOtherValue(judged) ??
     findOtherAlert(replay, judged) ??
@@ -76,9 +76,11 @@ function acceptsAnything({ decision, expectations }: Step, row: number | undefin
 
 /** A selection that begins above the command shows the values with which it has run. */
 function findOtherValue({ offer, paste }: Judged): Doubt | undefined {
+  const copied = offer.command.text.split('\n').map(squeeze);
   for (const [name, expected] of Object.entries(offer.values)) {
     const assignment = new RegExp(`^(?:(?:export )?${name}=|\\\\set ${name} )([^$]+)$`);
-    const found = paste.typed.flatMap((line) => assignment.exec(line)?.[1] ?? []).at(-1);
+    const line = paste.typed.findLast((each) => assignment.test(each)) ?? '';
+    const [, found] = copied.includes(squeeze(line)) ? [] : (assignment.exec(line) ?? []);
     if (found !== undefined && squeeze(found) !== squeeze(quoteWord(expected)))
       return { kind: 'other-value', name, found, expected };
   }

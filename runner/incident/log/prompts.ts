@@ -49,9 +49,11 @@ export class Prompts {
   /** Returns the prompt with which the line begins, if it cannot be output. */
   findIn(line: string): string | undefined {
     const seen = [...this.#seen].find(
-      (prompt) => !ambiguousPrompts.includes(prompt) && `${line} `.startsWith(`${prompt} `),
+      (prompt) => !ambiguousPrompts.includes(prompt) && 
+        blurDigits(`${line} `.slice(0, prompt.length + 1)) === blurDigits(`${prompt} `),
     );
-    return seen ?? shellPrompt.exec(line)?.[0] ?? this.findPsqlIn(line);
+    if (seen !== undefined) return line.slice(0, seen.length);
+    return shellPrompt.exec(line)?.[0] ?? this.findPsqlIn(line);
   }
 
   findPsqlIn(line: string): string | undefined {
@@ -70,6 +72,11 @@ export class Prompts {
       .map((prompt) => `${line} `.indexOf(`${prompt} `))
       .find((at) => at > 0 && line[at - 1] !== ' ');
   }
+}
+
+/** A prompt may show the time, or count the commands. */
+function blurDigits(text: string): string {
+  return text.replaceAll(/\d/g, '0');
 }
 
 export function findSecondaryPrompt(line: string): string | undefined {

@@ -29,6 +29,8 @@ const promptLinesMax = 2;
 const longLine = 18;
 /** A shorter line of a script, such as `done`, may well be output. */
 const distinctLine = 8;
+/** No command has a longer line, and comparing one would block the page. */
+const typedLineMax = 10_000;
 
 /** Matches a line that gives a variable a value, as `export NODE=db-c` or `\set NODE db-c`. */
 const assignment = /^\s*(?:(?:export )?\w+=|unset \w|\\set \w)/;
@@ -59,6 +61,7 @@ class TranscriptReader {
   /** Nothing was printed since the last typed line, so the next one may go on without a prompt. */
   #isTyping = false;
   #isClosed = false;
+  #hasHead = false;
 
   constructor(lines: readonly string[], script: readonly ScriptLine[], prompts: Prompts) {
     this.#lines = [...lines];
@@ -99,7 +102,7 @@ class TranscriptReader {
 
   /** Nothing has been read yet, so the selection may begin within the command. */
   get #isAtTop(): boolean {
-    return this.#turns.length === 0 && this.#head.every((line) => line === '');
+    return this.#turns.length === 0 && !this.#hasHead;
   }
 
   /** These lines of the script would begin a run. */
@@ -139,7 +142,7 @@ class TranscriptReader {
 
   #findEcho(at: number, prompt: string, firsts: readonly number[]): Echo | undefined {
     return findEcho(this.#script, firsts, at, (number) => {
-      const line = this.#lines[number];
+      const line = this.#lines[number]?.slice(0, typedLineMax);
       if (line === undefined || number === at) return line?.slice(prompt.length);
       // A reader may break a query in other places than the page does.
       return line.slice(this.#prompts.findPsqlIn(line)?.length);
@@ -182,7 +185,7 @@ class TranscriptReader {
       this.#prompts.learn(prompt);
       this.#turns.push({ ...this.#beginTurn(line, prompt), typed: [], echoed: [] });
     }
-    this.#run?.typed.push(line.slice(prompt.length).trim());
+    this.#run?.typed.push(this.#lines.slice(at, end).join('').slice(prompt.length).trim());
     for (let number = first; number < next; number++) this.#run?.echoed?.push(number);
     [this.#isTyping, this.#isClosed] = [true, false];
     return end;
@@ -208,6 +211,7 @@ class TranscriptReader {
     if (prompt !== undefined) this.#takeTyped(line, prompt);
     else if (line !== '' || !isUnfinished) {
       (turn?.printed ?? this.#head).push(line);
+      this.#hasHead ||= line !== '';
       [this.#isTyping, this.#isClosed] = [false, false];
     }
     return at + 1;

@@ -75,6 +75,11 @@ test.each([
   ['a cause elsewhere', 'stopped db-c critical', 'other-subject'],
   ['a cause elsewhere, below its command', whole('stopped db-c'), undefined],
   ['the command for another node', whole('No problem found on db-b, db-c', 'db-c'), 'other-value'],
+  [
+    'a value that was changed below the copied one',
+    whole('No problem found on db-b').replace('db-b\n', 'db-b\nops@host:~$ NODE=db-c\n'),
+    'other-value',
+  ],
   ['an all-clear for this node', 'No problem found on db-a, db-b', undefined],
   ['an all-clear for another node', 'db-b serving\nNo problem found on db-c', 'unnamed'],
   ['unknown output below its command', whole('all is different'), undefined],

@@ -19,6 +19,7 @@ test.each([
   `~/work on main\n➜  ~ ${command}\ndenied`,
   `~/work on main\n❯ ${command}\ndenied\n~/work on main\n❯ `,
   'ops@desk:~$ ssh db-a restart && echo restarted\ndenied\nops@desk:~$ ',
+  `[09:59:58] desk $ ${command}\ndenied\n[10:00:03] desk $ `,
   'denied\n[root@desk ~]# ',
 ])('%j has the output `denied`', (pasted) => {
   expect(read(pasted, command).output).toBe('denied');

@@ -43,7 +43,7 @@ test('a destructive step shows its values, and the lines that have led there', a
   const basis = page.locator('#step-restore .step-basis');
   await expect(basis).toContainText(`This will run with TARGET=${moment}, LOST_NODES=db10,db11.`);
   await expect(basis.locator('pre')).toHaveText(plan);
-  const other = 'The cluster is restored to 2026-01-04T09:59:00.000Z';
+  const other = `You gave the moment as ${moment}\nThe cluster is restored to 2026-01-04T09:59:00.000Z`;
   await expect(await paste(page, 'restore', other)).toContainText(`but your target is ${moment}`);
 });
 

@@ -1,0 +1,81 @@
+// A page is not green for the output of another run, command, node or release, and says why in the reader's words.
+import { expect, test } from '@playwright/test';
+import { Operator } from '../support/operator.ts';
+import { paste } from '../support/paste.ts';
+
+const majority = '/operations/cluster-management/majority-lost/';
+const prompt = 'ops@operator:~$ ';
+
+test('of a good plan and a refused one, the last counts', async ({ page }) => {
+  const moment = '2026-01-05 09:59 UTC';
+  await new Operator(page).open('/operations/distributed-backup-restore/point-in-time-recovery/', {
+    TARGET: moment,
+    BACKUPS: 'file:///mnt/backups',
+  });
+  await paste(page, 'archive-logs', 'All logs are archived');
+  const command = `${prompt}engram-ops backup restore --source "$BACKUPS" --to "$TARGET" --without "$LOST_NODES" --dry-run`;
+  const good = `Plan: restore the cluster to 2026-01-05T09:59:00.000Z\nYou gave the moment as ${moment}\nNothing has changed yet`;
+  const refused = 'refused: the archived logs do not reach that moment';
+  for (const text of [`${good}\n${refused}`, [command, good, command, refused, prompt].join('\n')]) {
+    const result = await paste(page, 'dry-run', text);
+    await expect(result).toContainText(`Not as expected. ${refused}`);
+  }
+  const corrected = [command, refused, command, good, prompt].join('\n');
+  await expect(await paste(page, 'dry-run', corrected)).toContainText('Your output is as expected');
+});
+
+test('another command, or the end of a diagnosis, does not lead to a rebuild by itself', async ({
+  page,
+}) => {
+  await new Operator(page).open(majority);
+  const finding = 'log-damaged  db-b  critical\n  Its log has a gap\n';
+  const other = `${prompt}engram-ops doctor --node db-b\n${finding}${prompt}`;
+  for (const [text, question] of [
+    [other, 'output of engram-ops doctor --node db-b, which is not'],
+    [finding, 'It does not mention EngramMajorityLost'],
+  ] as const) {
+    const result = await paste(page, 'diagnose', text);
+    await expect(result).toContainText(question);
+    await expect(result.locator('.next')).toHaveCount(0);
+  }
+});
+
+test('a freeze of other nodes is not as expected', async ({ page }) => {
+  await new Operator(page).open(majority, { REMAINING: 'db-a,db-b' });
+  await expect(await paste(page, 'save-remaining', 'Frozen and saved: db-c,db-d')).toContainText(
+    'This output is for db-c,db-d, and you have chosen db-a,db-b',
+  );
+});
+
+test('the upgrade names the other release of a plan, a refusal or a result', async ({ page }) => {
+  await new Operator(page).open('/operations/rolling-upgrades/rolling-upgrade/', {
+    TARGET_VERSION: '0.2.0',
+    BACKUPS: 'none',
+    FINALIZE: 'true',
+  });
+  for (const [step, text] of [
+    ['plan-upgrade', 'Plan: upgrade from 0.2.0 to 0.3.0\nNothing has changed yet'],
+    ['plan-upgrade', 'refused: release 0.3.0 is missing on db-a\n  0.3.0 is not unpacked there'],
+    ['finalize', 'Finalized at 0.3.0: nodes can no longer go back to an older release'],
+  ] as const) {
+    const result = await paste(page, step, text);
+    await expect(result).toContainText('This output is for 0.3.0, and you have chosen 0.2.0');
+    await expect(result).toHaveAttribute('data-verdict', 'failed');
+  }
+});
+
+test('the validation is not green for a check that has not passed', async ({ page }) => {
+  await new Operator(page).open('/operations/production-validation/declare-a-cluster-ready/');
+  const report = 'Report: validation/report.html';
+  for (const [step, text, meaning] of [
+    ['run-load', `failed        sustained-load  The load\n${report}`, 'The load test has failed'],
+    ['run-load', `inconclusive  sustained-load  The load\n${report}`, 'has proved nothing'],
+    ['run-rest', `${report}\n1 failed, 12 passed\nNot ready: do not sign`, 'A check has failed'],
+    ['list-questions', `${report}\n1 failed\nNot ready: do not sign`, 'Repeat the step'],
+    ['list-questions', `${report}\n32 unanswered\nIncomplete: do not sign yet`, 'Answer or waive'],
+  ] as const) {
+    const result = await paste(page, step, text);
+    await expect(result).toContainText(meaning);
+    await expect(result).not.toHaveAttribute('data-verdict', 'passed');
+  }
+});
