@@ -49,7 +49,8 @@ export class Prompts {
   /** Returns the prompt with which the line begins, if it cannot be output. */
   findIn(line: string): string | undefined {
     const seen = [...this.#seen].find(
-      (prompt) => !ambiguousPrompts.includes(prompt) && 
+      (prompt) =>
+        !ambiguousPrompts.includes(prompt) &&
         blurDigits(`${line} `.slice(0, prompt.length + 1)) === blurDigits(`${prompt} `),
     );
     if (seen !== undefined) return line.slice(0, seen.length);

@@ -16,7 +16,10 @@ test('of a good plan and a refused one, the last counts', async ({ page }) => {
   const command = `${prompt}engram-ops backup restore --source "$BACKUPS" --to "$TARGET" --without "$LOST_NODES" --dry-run`;
   const good = `Plan: restore the cluster to 2026-01-05T09:59:00.000Z\nYou gave the moment as ${moment}\nNothing has changed yet`;
   const refused = 'refused: the archived logs do not reach that moment';
-  for (const text of [`${good}\n${refused}`, [command, good, command, refused, prompt].join('\n')]) {
+  for (const text of [
+    `${good}\n${refused}`,
+    [command, good, command, refused, prompt].join('\n'),
+  ]) {
     const result = await paste(page, 'dry-run', text);
     await expect(result).toContainText(`Not as expected. ${refused}`);
   }
@@ -41,7 +44,9 @@ test('another command, or the end of a diagnosis, does not lead to a rebuild by 
 });
 
 test('a freeze of other nodes is not as expected', async ({ page }) => {
-  await new Operator(page).open(majority, { REMAINING: 'db-a,db-b' });
+  await new Operator(page).open(
+    `${majority}?REMAINING=db-a,db-b#save-what-the-remaining-nodes-have`,
+  );
   await expect(await paste(page, 'save-remaining', 'Frozen and saved: db-c,db-d')).toContainText(
     'This output is for db-c,db-d, and you have chosen db-a,db-b',
   );

@@ -80,7 +80,7 @@ test.each([
   await writeFile(path, name === 'export.json' ? bytes.subarray(0, -9) : bytes);
   expect(await node.engram('verify --source URL')).toEqual({
     ok: false,
-    text: expect.stringContaining(found),
+    text: expect.stringMatching(`${found}.*\nThe backup is damaged\n$`),
   });
 });
 
