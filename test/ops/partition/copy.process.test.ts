@@ -4,7 +4,8 @@ import { chmod } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { copyScript, findCopyScript } from '../../../ops/commands/partition/freeze/files.ts';
+import { findCopyScript } from '../../../ops/client/frozen-copy.ts';
+import { copyScript } from '../../../ops/commands/partition/freeze/files.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 /** `afterCopy` plays the node, which changes its files after each round of `cp`. */

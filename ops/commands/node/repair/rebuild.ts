@@ -3,6 +3,7 @@ import { Failure } from '../../../cli/failure.ts';
 import { clusterClient } from '../../../client/cluster-client.ts';
 import type { Connection } from '../../../client/connection.ts';
 import { readDisk } from '../../../client/disks.ts';
+import { findCopyScript } from '../../../client/frozen-copy.ts';
 import { parseFields, readHostSettings, runAsRoot } from '../../../client/host-data.ts';
 import type { Host } from '../../../client/host-file.ts';
 import { remoteOn } from '../../../client/ssh.ts';
@@ -28,7 +29,6 @@ import { restartInTurn } from '../../../procedures/restart/turn.ts';
 import type { Access } from '../../../procedures/rules.ts';
 import { listStaleKeys } from '../../../procedures/stale-keys.ts';
 import { openTerminal, type WorkOptions } from '../../../procedures/terminal.ts';
-import { findCopyScript } from '../../partition/freeze/files.ts';
 
 type Options = WorkOptions & {
   readonly within: string;
