@@ -4,7 +4,8 @@ import type { LiveEnd, LiveRun } from '../incident/live/live-run.ts';
 import type { Masker } from '../mask/masker.ts';
 import type { RunbookReport } from '../model/report.ts';
 import type { AfterStepHook } from '../run/after-step.ts';
-import type { GateVisit, RunbookContext, StepGate } from '../run/context.ts';
+import type { RunbookContext, StepGate } from '../run/context.ts';
+import type { GateVisit } from '../run/gate-visit.ts';
 import type { Substitute } from '../run/run-plan.ts';
 import type { StepController } from '../run/step-controller.ts';
 

@@ -12,25 +12,10 @@ import type { Program } from '../plan/walk/program.ts';
 import type { Bindings, WalkState } from '../plan/walk/state.ts';
 import type { RunFolder } from '../shell/run-folder.ts';
 import type { AfterStepHook } from './after-step.ts';
+import type { Alone, GateVisit } from './gate-visit.ts';
 import type { Recorder, StepController } from './step-controller.ts';
 import type { HeldBack } from './stop-rule.ts';
 import type { RunValues } from './values/values.ts';
-import type { StepVisit } from './visit.ts';
-
-export interface GateVisit extends StepVisit {
-  readonly plan: Plan;
-  /** Parameters and captures. Not masked. */
-  readonly values: Readonly<Record<string, string>>;
-  /** The parameters that the step uses, and that no longer have the value with which the run began. */
-  readonly replaced: readonly string[];
-  /** From the shell. Not masked. */
-  readonly read: (names: readonly string[]) => Promise<Bindings>;
-  readonly masker: Masker;
-  readonly alone?: Alone | undefined;
-}
-
-/** Holds back all output of the run, and all other questions, until `ask` has ended. */
-export type Alone = <T>(ask: () => Promise<T>) => Promise<T>;
 
 /** Resolves to the reason why a step of the page may not run unasked, if there is one. */
 export type StepGate = (visit: GateVisit) => Promise<string | undefined>;

@@ -1,6 +1,6 @@
 // While a person is asked, nothing else may be printed: the progress line would erase the question.
 import type { RunEvent } from '../model/event.ts';
-import type { Alone } from './context.ts';
+import type { Alone } from './gate-visit.ts';
 
 export function pauseForQuestions(emit: (event: RunEvent) => void): {
   readonly emit: typeof emit;

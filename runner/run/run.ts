@@ -10,7 +10,8 @@ import {
   type RunReport,
 } from '../model/report.ts';
 import { removeStaleRuns } from '../shell/run-folder.ts';
-import type { Alone, RunbookContext, RunbookResult } from './context.ts';
+import type { RunbookContext, RunbookResult } from './context.ts';
+import type { Alone } from './gate-visit.ts';
 import { pauseForQuestions } from './question-pause.ts';
 import { isBad, reportPlanNotRun } from './run-with-retries.ts';
 import { createEventQueue } from './schedule/event-queue.ts';

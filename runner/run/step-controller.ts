@@ -5,7 +5,7 @@ import type { Reply } from '../model/question.ts';
 import type { StepReport } from '../model/report.ts';
 import type { ShellParts } from '../model/shell-parts.ts';
 import type { Bindings } from '../plan/walk/state.ts';
-import type { GateVisit } from './context.ts';
+import type { GateVisit } from './gate-visit.ts';
 import type { StepVisit } from './visit.ts';
 
 export interface RunStepOptions {

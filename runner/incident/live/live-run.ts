@@ -10,7 +10,7 @@ import type { Step } from '../../model/runbook.ts';
 import { classOf, isChange } from '../../model/step-class.ts';
 import { safeLine } from '../../results/report/safe-lines.ts';
 import { describeRefusal, findRefusedStep } from '../../run/consent.ts';
-import type { GateVisit } from '../../run/context.ts';
+import type { GateVisit } from '../../run/gate-visit.ts';
 import { listPageSteps } from '../../run/values/injection-guard.ts';
 import type { EntryOf, Start, Witness } from '../log/entries.ts';
 import { describeAftermath } from './aftermath.ts';

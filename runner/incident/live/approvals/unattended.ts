@@ -3,7 +3,7 @@ import { isHostTrouble } from '../../../errors.ts';
 import { usedNames } from '../../../model/used-names.ts';
 import { canAsk } from '../../../project/runs/enforce-policy.ts';
 import { safeLine } from '../../../results/report/safe-lines.ts';
-import type { GateVisit } from '../../../run/context.ts';
+import type { GateVisit } from '../../../run/gate-visit.ts';
 import type { Io } from '../../../system/io.ts';
 import type { Approvals } from './approvals.ts';
 

@@ -10,7 +10,7 @@ import { mayAssign } from '../../../model/step-variables.ts';
 import type { Halt } from '../../../plan/walk/draft.ts';
 import { mapBindings } from '../../../plan/walk/map-values.ts';
 import type { Values } from '../../../plan/walk/state.ts';
-import type { GateVisit } from '../../../run/context.ts';
+import type { GateVisit } from '../../../run/gate-visit.ts';
 import type { Passing, RanStep, RecordedTurn, Recorder } from '../../../run/step-controller.ts';
 import type { StepVisit } from '../../../run/visit.ts';
 import type { Approval, EntryOf } from '../../log/entries.ts';
