@@ -1,4 +1,5 @@
 // Follows the read-only check of one page, and says what its steps have shown.
+
 import { findError, findNoAnswer } from '../../judge/command-failure.ts';
 import { decode } from '../../judge/printable.ts';
 import type { DecisionRow } from '../../model/decision.ts';
@@ -8,8 +9,10 @@ import type { Observation } from '../../model/observation.ts';
 import type { RunbookReport, StepReport } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
 import type { Verdict } from '../../model/verdict.ts';
+import { findOuterNames } from '../../page/check/shell/outer-names.ts';
 import type { RecordedCheck } from '../../results/record/format.ts';
 import type { AfterStepHook, AttemptedStep } from '../../run/after-step.ts';
+import type { StepGate } from '../../run/context.ts';
 import { isBad } from '../../run/outcome.ts';
 import { leavesMainPath } from '../diagnose/finding.ts';
 import { settleImportedStep } from '../diagnose/imported-steps.ts';
@@ -26,7 +29,7 @@ export interface CheckFinding {
 }
 
 export class PageCheck {
-  readonly planned: CheckPlan;
+  planned: CheckPlan;
   /** The steps whose command is missing, or has printed nothing but an error. */
   readonly #broken = new Set<string>();
   readonly #unproved = new Set<string>();
@@ -38,6 +41,18 @@ export class PageCheck {
   constructor(planned: CheckPlan) {
     this.planned = planned;
   }
+
+  /** With a variable that nothing has set, a command would run, but not as its writer has meant it. */
+  readonly gate: StepGate = async ({ step, read }) => {
+    const { plan, lacking } = this.planned;
+    const outer = [...findOuterNames(plan.runbook).byStep].find(([each]) => each.id === step.id);
+    const values = await read([...(outer?.[1].keys() ?? [])]);
+    const unset = Object.keys(values).filter((name) => values[name] === null);
+    if (unset.length === 0) return undefined;
+    const added = unset.map((name) => ({ name, isUnfit: false, isUndeclared: true }));
+    this.planned = { ...this.planned, lacking: [...lacking, ...added] };
+    return `Step \`${step.id}\` needs \`${unset[0]}\`, which has no value`;
+  };
 
   readonly settle: AfterStepHook = (tried) => {
     const { runbook } = this.planned.plan;

@@ -19,7 +19,12 @@ export interface CheckPlan {
   /** The rows that go on along the main path to a change, above that Verification. */
   readonly rowsToChange: readonly DecisionRow[];
   /** The parameters without a usable value, which keep a step from running. An unfit one has a value that the page refuses. */
-  readonly lacking: readonly { readonly name: string; readonly isUnfit: boolean }[];
+  readonly lacking: readonly {
+    readonly name: string;
+    readonly isUnfit: boolean;
+    /** It is no parameter, so only the environment can have it. */
+    readonly isUndeclared?: boolean;
+  }[];
 }
 
 /** `options` must have a target, and no library, because each linked page gets a check of its own. */

@@ -152,6 +152,16 @@ describe('the check', () => {
     expect(exitCode).toBe(2);
   });
 
+  test('runs no step with a variable that nothing has set', async () => {
+    const files = { 'a.md': page(read('list') + read('logs', '-n $NAMESPACE')) };
+    const { runbook } = await createProject({}, files);
+    expect(await runbook('run a.md --target staging --read-only')).toMatchObject({
+      calls: ['list'],
+      exitCode: 0,
+      stdout: expect.stringContaining('a.md  NAMESPACE (declare it'),
+    });
+  });
+
   test('leaves out a Verification that needs a value from a step below the first change', async () => {
     const body = `## Steps\n\n${change('create')}${sample('<ID word>')}## Verification\n\n${read('show', '"$ID"')}`;
     const { runbook } = await createProject({}, { 'a.md': page(body, '  alerts: [Missing]\n') });

@@ -112,9 +112,9 @@ async function* runChecks(
   onFinished: (check: PageCheck, page: CheckedPage) => Promise<void>,
 ): AsyncIterable<RunEvent> {
   const runs = checks
-    .map(({ planned: { plan }, settle }) => ({
+    .map(({ planned: { plan }, gate, settle }) => ({
       plan,
-      lead: { kind: 'diagnosis', settle } as const,
+      lead: { kind: 'diagnosis', gate, settle } as const,
     }))
     .filter(({ plan }) => plan.phases.length > 0);
   await using engine = new Engine({ opened, plans: runs.map(({ plan }) => plan), io });

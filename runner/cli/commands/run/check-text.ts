@@ -113,9 +113,10 @@ function listLacking(pages: readonly CheckedPage[]): readonly string[] {
   return pages
     .filter(({ planned }) => planned.lacking.length > 0)
     .map(({ planned: { plan, lacking } }) => {
-      const names = lacking.map(({ name, isUnfit }) =>
-        isUnfit ? `${name} (the page does not accept its value)` : name,
-      );
+      const names = lacking.map(({ name, isUnfit, isUndeclared }) => {
+        if (isUndeclared) return `${name} (declare it as a parameter of the page)`;
+        return isUnfit ? `${name} (the page does not accept its value)` : name;
+      });
       return `${plan.runbook.file}  ${names.join(', ')}`;
     });
 }
