@@ -8,11 +8,15 @@ import { listRecordedRuns, nameRun, type Selection } from './reader/recorded-run
 
 const library = readLibrary();
 const runs = listRecordedRuns();
-const plays: Record<Selection, Map<string, Play>> = { whole: new Map(), bare: new Map() };
+const plays: Record<Selection | 'no', Map<string, Play>> = {
+  whole: new Map(),
+  bare: new Map(),
+  no: new Map(),
+};
 const deadlineMs = 300_000;
 
 beforeAll(async () => {
-  for (const selection of ['whole', 'bare'] as const)
+  for (const selection of ['whole', 'bare', 'no'] as const)
     for (const run of runs)
       plays[selection].set(nameRun(run), await playRun(library, run, selection));
 }, deadlineMs);
@@ -21,12 +25,12 @@ function nameStep({ visit }: Turn): string {
   return `${visit.file.replace(/^.*\/|\.md$/g, '')}#${visit.id}`;
 }
 
-function listTurns(selection: Selection): readonly Turn[] {
+function listTurns(selection: keyof typeof plays): readonly Turn[] {
   return [...plays[selection].values()].flatMap(({ turns }) => turns);
 }
 
-test.each(['whole', 'bare'] as const)(
-  'Next leads through the steps and commands of every run, with %s pastes',
+test.each(['whole', 'bare', 'no'] as const)(
+  'Next leads through the steps and commands of every run, and none is held, with %s pastes',
   (selection) => {
     const differences = [...plays[selection]].flatMap(([name, { difference }]) =>
       difference ? `${name}, ${difference}` : [],

@@ -7,6 +7,7 @@ import type { OpenedPages, PageOptions } from '../../project/pages/open-pages.ts
 import type { PlanningOptions } from '../../project/runs/select-runs.ts';
 import type { Io } from '../../system/io.ts';
 import type { Terminal } from '../../system/terminal.ts';
+import type { SharedIncident } from '../log/entries.ts';
 
 export interface GuideCommandOptions extends PageOptions, PlanningOptions {
   readonly target?: string;
@@ -22,8 +23,8 @@ export interface GuideCommandOptions extends PageOptions, PlanningOptions {
   readonly journal?: string;
   /** Those of `param` that the link of an alert has set. */
   readonly fromLink?: readonly string[];
-  /** The fragment of a link that carries an incident from a browser. */
-  readonly incidentFragment?: string;
+  /** The incident that a link has brought from a browser. */
+  readonly incident?: SharedIncident;
   readonly yesReadOnly?: boolean;
   /** Run on the page's fixture, for training. */
   readonly fixture?: boolean;

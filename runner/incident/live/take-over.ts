@@ -8,13 +8,13 @@ import { readJournalFile } from './journal/file.ts';
 import { importIncident } from './journal/import.ts';
 import { describeProcess } from './witness.ts';
 
-/** Resolves to the path of the journal that now has the incident, or to undefined if the options name none. */
-export async function takeOverIncident(
+/** Returns the path of the journal that now has the incident, or undefined if the options name none. */
+export function takeOverIncident(
   { runbook, options, io }: GuideRequest,
   pages: PageLibrary,
   place: string,
-): Promise<string | undefined> {
-  const incident = await readIncident(options, io.cwd);
+): string | undefined {
+  const incident = readIncident(options, io.cwd);
   if (incident === undefined) return undefined;
   const { file, title, sha256 } = runbook;
   const linked = [...pages.pages.values()].map((page) => [page.file, page.sha256]);
@@ -38,16 +38,24 @@ function nameStarter({ entries }: SharedIncident): string {
   return first.who ?? 'a runner elsewhere';
 }
 
-async function readIncident(
-  { incidentFragment, journal }: GuideRequest['options'],
+function readIncident(
+  { incident, journal }: GuideRequest['options'],
   cwd: string,
-): Promise<SharedIncident | undefined> {
-  const saved = journal?.endsWith('.json') ? readJournalFile(journal, cwd) : undefined;
+): SharedIncident | undefined {
+  if (incident !== undefined || !journal?.endsWith('.json')) return incident;
+  const saved = readJournalFile(journal, cwd);
   try {
-    if (incidentFragment !== undefined) return await decodeIncident(incidentFragment);
-    return saved === undefined ? undefined : parseIncident(saved);
+    return parseIncident(saved);
   } catch (cause) {
-    const message = `The incident cannot be read. ${(cause as Error).message}`;
-    throw new UserError(message, undefined, { cause });
+    return refuseIncident(cause);
   }
+}
+
+export function readLinkedIncident(fragment: string): Promise<SharedIncident> {
+  return decodeIncident(fragment).catch(refuseIncident);
+}
+
+function refuseIncident(cause: unknown): never {
+  const message = `The incident cannot be read. ${(cause as Error).message}`;
+  throw new UserError(message, undefined, { cause });
 }

@@ -5,7 +5,7 @@ import { findParameter } from './needs.ts';
 import type { Offer } from './offer.ts';
 import type { Replay } from './replay.ts';
 import { pickDecidingLines } from './share.ts';
-import { findOutput, isDone, type LoggedVisit } from './visit.ts';
+import { findOutput, findOverruled, isDone, type LoggedVisit } from './visit.ts';
 
 export interface Basis {
   /** These are the values of the command, without the settings that have their defaults. */
@@ -23,7 +23,7 @@ interface Reason {
 }
 
 export function findBasis(
-  { library, visits, overrides }: Replay,
+  { library, visits }: Replay,
   file: string,
   { needs, values }: Offer,
 ): Basis {
@@ -41,7 +41,7 @@ export function findBasis(
   const reasons = visits
     .filter((visit) => (sources.includes(visit) || visit === last) && !visit.step.isByHand)
     .map((visit) => {
-      const { entry } = overrides.get(visit.entry) ?? visit;
+      const { entry } = findOverruled(visits, visit) ?? visit;
       const hasFailed = entry.kind === 'result' && entry.outcome === 'fail';
       return { step: visit.step, lines: findLines(visits, visit), hasFailed };
     });

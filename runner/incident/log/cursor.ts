@@ -174,6 +174,15 @@ export function haveSameElements(one: WalkCursor, other: WalkCursor): boolean {
   return JSON.stringify(one.position?.elements) === JSON.stringify(other.position?.elements);
 }
 
+/** Returns whether each of these variables that had a value still has it at the cursor. */
+export function keepsValues(
+  had: Values,
+  { variables }: WalkCursor,
+  names: readonly string[],
+): boolean {
+  return names.every((name) => !had[name] || had[name] === variables[name]);
+}
+
 /** Returns the values that the undo of the next step would need. */
 export function readUndoValues({ position, variables }: WalkCursor): Bindings {
   const names = position?.undoNames ?? [];

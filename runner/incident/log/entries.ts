@@ -82,6 +82,12 @@ const doubtSchema = z.discriminatedUnion('kind', [
   }),
 ]);
 
+/**
+ * Why a step holds a change back. `open`: nobody has accepted its output. `other-values`: it has passed with values that
+ * have changed since. `other-row`: its answer leads elsewhere.
+ */
+const holdReasonSchema = z.enum(['failed', 'open', 'missing', 'other-values', 'other-row']);
+
 export const entrySchema = z.discriminatedUnion('kind', [
   /** A value was typed into a field of the page `file`, where an empty one removes it. With `source`, the runner got it. */
   z.object({
@@ -101,7 +107,15 @@ export const entrySchema = z.discriminatedUnion('kind', [
     source: z.optional(z.literal('runner')),
     command: z.optional(z.string()),
   }),
-  z.object({ ...placed, kind: z.literal('jump') }),
+  /** The incident goes on at this step. Without `against`, a link or `--from` has named it as the place to begin. */
+  z.object({
+    ...placed,
+    kind: z.literal('jump'),
+    /** A person has named this very step, with `--from`. */
+    byName: flag,
+    /** These steps were holding it back, and a person has chosen to go on anyway. */
+    against: z.optional(z.array(z.object({ step: line, reason: holdReasonSchema }))),
+  }),
   z.object({
     ...placed,
     ...ofRunner,
@@ -214,6 +228,7 @@ export type Incident = SharedIncident & { readonly file: string };
 export type Start = z.infer<typeof startSchema>;
 export type Witness = z.infer<typeof witnessSchema>;
 export type Doubt = z.infer<typeof doubtSchema>;
+export type HoldReason = z.infer<typeof holdReasonSchema>;
 export type Entry = z.infer<typeof entrySchema>;
 export type EntryOf<Kind> = Extract<Entry, { kind: Kind }>;
 

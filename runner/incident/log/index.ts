@@ -4,7 +4,7 @@ export { findJudgedLines } from '../../judge/judged-lines.ts';
 export { type DecisionRow, describeWhen } from '../../model/decision.ts';
 export { fillVariables } from '../../model/instruction.ts';
 export { allSteps, findHeading, stepsBelow } from '../../model/outline.ts';
-export { classOf } from '../../model/step-class.ts';
+export { classOf, isChange } from '../../model/step-class.ts';
 export { targetOf } from '../../plan/library.ts';
 export type { PlacedStep, Position } from '../../plan/walk/position.ts';
 export {
@@ -28,11 +28,13 @@ export {
   parseIncident,
   type SharedIncident,
 } from './entries.ts';
+export { createOverride, hasFailed, listHolds } from './holds/holds.ts';
+export type { Hold } from './holds/way.ts';
 export { readIncidentText, relocateIncident } from './journal.ts';
 export { SiteLibrary } from './library.ts';
 export { decodeIncident, encodeIncident, incidentFragment } from './link.ts';
 export { findResult, type Offer, offerStep } from './offer.ts';
-export { findCleanup, findReturn, listAwaited, listSubjects } from './outlook.ts';
+export { findCleanup, findHoldAhead, findReturn, listAwaited, listSubjects } from './outlook.ts';
 export { findMissingProgram } from './pasted-output.ts';
 export { writeLog } from './post-mortem.ts';
 export { Replay } from './replay.ts';

@@ -178,7 +178,7 @@ export function relocateEntries(
 }
 
 /** Returns the one file whose path ends in the most folders of this path, and in its name. */
-function findSameFile(path: string, files: readonly string[]): string | undefined {
+export function findSameFile(path: string, files: readonly string[]): string | undefined {
   if (files.includes(path)) return path;
   const parts = path.split('/');
   for (let skipped = 0; skipped < parts.length; skipped++) {

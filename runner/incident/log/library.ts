@@ -93,6 +93,11 @@ export class PageLibrary<Page extends Runbook = Runbook> implements Library {
     return extended;
   }
 
+  /** Returns the steps among which this one stands: its remedy, the main path, or a section such as Rollback. */
+  listProcedure(file: string, step: Step): readonly Step[] {
+    return findCourse(this.getPage(file), step)[1].steps;
+  }
+
   /** Returns what the walk needs to know in order to go to a step. */
   findDestination(file: string, step: Step): Destination {
     return { file, step: step.id, course: findCourse(this.getPage(file), step)[0] };

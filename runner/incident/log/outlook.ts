@@ -7,6 +7,8 @@ import type { PlacedStep } from '../../plan/walk/position.ts';
 import type { Values } from '../../plan/walk/state.ts';
 import type { WalkCursor } from './cursor.ts';
 import { findFlaw } from './flaw.ts';
+import { listFailuresBefore, listHolds } from './holds/holds.ts';
+import type { Hold } from './holds/way.ts';
 import type { Replay } from './replay.ts';
 import { isDone } from './visit.ts';
 
@@ -47,6 +49,20 @@ function findCalledProcedure(
   if (event.kind !== 'result' || event.row === undefined) return undefined;
   const transition = program.source.route?.ways[stepKey(file, step)]?.[event.row];
   return transition && 'course' in transition ? transition.course : undefined;
+}
+
+/**
+ * Returns the step to go back to: the first that holds the next one, or at the end of a page, the first that has failed on
+ * the way there.
+ */
+export function findHoldAhead(replay: Replay): Hold | undefined {
+  const { cursor, visits } = replay;
+  const { position, halt } = cursor;
+  if (position) return listHolds(replay, position.file, [position.step], cursor)[0];
+  const last = visits.findLast(isDone);
+  if (halt || last === undefined || replay.library.findUndone(last.file, last.step.id))
+    return undefined;
+  return listFailuresBefore(replay, last, last.before)[0];
 }
 
 /** Returns the first step of a Teardown that is still to do. The page that was opened last is cleaned up first. */

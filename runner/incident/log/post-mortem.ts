@@ -14,7 +14,7 @@ import {
   writeItem,
   writeTimeline,
 } from './timeline.ts';
-import type { LoggedVisit } from './visit.ts';
+import { findOverruled, isDisputed, type LoggedVisit } from './visit.ts';
 
 /** Returns the whole log. `origin` completes the addresses of pages. */
 export function writeLog(replay: Replay, origin: string): string {
@@ -48,7 +48,7 @@ function nameUndo(title: string): string {
 function readFacts(replay: Replay, entry: StepEntry, origin: string): StepFacts {
   const visit = replay.byEntry.get(entry);
   const name = linkStep(replay, visit?.file ?? entry.file ?? '', entry.step, origin);
-  const override = describeOverride(replay.overrides.get(entry));
+  const override = describeOverride(findPassedOver(replay, entry));
   if (entry.kind === 'jump' || visit === undefined) return { name, override };
   const row = visit.step.decision?.rows[visit.row ?? -1];
   return {
@@ -59,6 +59,18 @@ function readFacts(replay: Replay, entry: StepEntry, origin: string): StepFacts 
     row: row && describeRow(row, visit.variables),
     isOutOfOrder: visit.isOutOfOrder,
   };
+}
+
+/** Returns the output that a click has gone on against, or that stood open when a jump left its step. */
+function findPassedOver(
+  { byEntry, visits, jumps }: Replay,
+  entry: StepEntry,
+): LoggedVisit | undefined {
+  const visit = byEntry.get(entry);
+  if (visit) return findOverruled([...byEntry.values()], visit);
+  const jump = jumps.find((each) => each.entry === entry);
+  const last = jump && visits[jump.at - 1];
+  return last && last.step.id !== entry.step && isDisputed(last) ? last : undefined;
 }
 
 /** Says that the reader has gone on against this check. */

@@ -24,7 +24,7 @@ import {
 import type { Entry, EntryOf, Incident } from './entries.ts';
 import type { PageLibrary, SiteLibrary } from './library.ts';
 import { findParameter } from './needs.ts';
-import { isDone, type LoggedVisit } from './visit.ts';
+import { isDone, type LoggedJump, type LoggedVisit } from './visit.ts';
 
 export class Replay<Pages extends PageLibrary = SiteLibrary> {
   readonly library: Pages;
@@ -32,12 +32,12 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
   cursor: WalkCursor;
   /** These are all visits in their order, without results that were withdrawn. */
   visits: readonly LoggedVisit[] = [];
+  /** These are all jumps in their order, without those after a result that was withdrawn. */
+  jumps: readonly LoggedJump[] = [];
   /** An entry is missing here if the pages no longer have its step. */
   readonly byEntry = new Map<Entry, LoggedVisit>();
   /** This reader has typed these values, which are kept as `NAME=VALUE`. All other values are checked like labels. */
   readonly typed = new Set<string>();
-  /** With these entries, the reader has gone on although a check had failed, or a question was open. */
-  readonly overrides = new Map<Entry, LoggedVisit>();
   /** This is the index of the entry that is being replayed, or the number of entries afterward. */
   #index = 0;
   /** The log is the runner's own journal, so its values need not be of the kinds that a page can declare. */
@@ -74,16 +74,6 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
     const last = visits.at(-1);
     const isLatest = last?.entry === this.#findPreviousEntry();
     return last?.entry.kind === 'result' && isLatest && isInTurn(last) ? last.before : sought;
-  }
-
-  /** Returns the result at which the walk waits, because its output has failed or was questioned. */
-  findOpenCheck(): LoggedVisit | undefined {
-    const last = this.visits.findLast(({ entry }) => entry.kind === 'result');
-    if (last?.entry.kind !== 'result' || !isAt(this.cursor, last.file, last.step.id))
-      return undefined;
-    // Output for other values says nothing about the present ones.
-    const isCurrent = JSON.stringify(last.variables) === JSON.stringify(this.cursor.variables);
-    return isCurrent && (last.entry.outcome === 'fail' || last.entry.doubt) ? last : undefined;
   }
 
   /** Returns whether the walk is in a loop that repeats this step. */
@@ -152,12 +142,9 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
   ): void {
     const before = alignStanding(this.standAt(file, step), entry);
     if (isOfRunner(entry) && isAt(before, file, step.id)) this.cursor = before;
-    const check = this.findOpenCheck();
-    const goesOn =
-      entry.kind === 'jump' ? isOutOfOrder : entry.kind === 'result' && entry.source === 'click';
-    if (check && goesOn) this.overrides.set(entry, check);
     if (entry.kind === 'jump') {
       this.cursor = before;
+      this.jumps = [...this.jumps, { entry, file, step, cursor: before, at: this.visits.length }];
       return;
     }
     const begun = { entry, file, step, before, variables: before.variables, isOutOfOrder };
@@ -257,6 +244,7 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
     if (last === undefined) return;
     this.#returnTo(last);
     this.visits = this.visits.slice(0, this.visits.indexOf(last));
+    this.jumps = this.jumps.filter(({ at }) => at <= this.visits.length);
   }
 
   /** Goes back to before a visit, but keeps the values that have been typed since. */

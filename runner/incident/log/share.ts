@@ -4,7 +4,7 @@ import { holdsSecret, maskForms, secretMarker } from '../../mask/secrets.ts';
 import { describeWhen } from '../../model/decision.ts';
 import type { Step } from '../../model/runbook.ts';
 import type { Values } from '../../plan/walk/state.ts';
-import { type Entry, type Incident, omitPaste } from './entries.ts';
+import { type Doubt, type Entry, type EntryOf, type Incident, omitPaste } from './entries.ts';
 import type { Replay } from './replay.ts';
 
 /** Returns the incident for a link. Of each paste, it has only the lines by which the step was judged. */
@@ -17,9 +17,15 @@ export function shareIncident({
     const visit = byEntry.get(entry);
     const output =
       visit && pickDecidingLines(visit.step, entry.output, visit.before.variables, entry.row);
-    return { ...entry, output };
+    return { ...entry, output, doubt: entry.doubt && omitQuotedLine(entry.doubt) };
   });
   return omitSecrets({ ...incident, entries });
+}
+
+/** A question keeps the values that it compares. A whole line that it quotes has decided nothing, and may hold any text. */
+function omitQuotedLine(doubt: Doubt): Doubt {
+  const quotesLine = 'found' in doubt && !('name' in doubt) && doubt.kind !== 'cut';
+  return quotesLine ? { ...doubt, found: '[a line that the link leaves out]' } : doubt;
 }
 
 /** Returns the lines that have matched the sample or the row with the condition `row`, or undefined if none has. */
@@ -46,21 +52,36 @@ export function omitSecrets(incident: Incident): Incident {
     Object.fromEntries(Object.entries(all).filter(([, value]) => isOpen(value)));
   const mask = (text: string): string =>
     maskForms(secrets.reduce((rest, secret) => rest.replaceAll(secret, secretMarker), text));
-  const shared = entries.map((entry): Entry => {
+  const shared = entries.map((entry, index): Entry => {
     if (entry.kind === 'value') return isOpen(entry.value) ? entry : { ...entry, value: '' };
     if (entry.kind !== 'copy' && entry.kind !== 'result') return entry;
     // A command has its values in quotes. Without it, the log shows the command that the page has.
     const command = secrets.length === 0 ? entry.command : undefined;
     if (entry.kind === 'copy') return { ...entry, command };
     const { captured, output } = entry;
+    const isAnswered = () => entries.slice(index + 1).some((later) => answers(later, entry));
     return {
       ...omitPaste(entry),
+      ...(entry.doubt && !isAnswered() && { doubt: maskDoubt(entry.doubt, mask) }),
       command,
       captured: captured && pickOpen(captured),
       output: output && mask(output),
     };
   });
   return { ...incident, labels: pickOpen(labels), values: pickOpen(values), entries: shared };
+}
+
+function answers(later: Entry, { file, step }: EntryOf<'result'>): boolean {
+  return later.kind === 'result' && later.file === file && later.step === step;
+}
+
+/** The next reader has to answer an open question, so it keeps the words that it quotes. */
+function maskDoubt(doubt: Doubt, mask: (text: string) => string): Doubt {
+  return {
+    ...doubt,
+    ...('found' in doubt && { found: mask(doubt.found) }),
+    ...('expected' in doubt && { expected: mask(doubt.expected) }),
+  };
 }
 
 function readValues(entry: Entry): Values {

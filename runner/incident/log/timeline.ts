@@ -71,7 +71,7 @@ function describeEvent(entry: Exclude<Entry, StepEntry>): string {
 /** Says what has happened at a step, with its command and its output if it has them. */
 function describeStep(entry: StepEntry, facts: StepFacts, previous: Entry | undefined): string {
   const { name, override = '' } = facts;
-  if (entry.kind === 'jump') return `Went to ${name}${override}`;
+  if (entry.kind === 'jump') return `Went to ${name}${describeAgainst(entry) ?? override}`;
   const command = quoteBlock(findLanguage(entry), entry.command ?? facts.command);
   if (entry.kind === 'copy') return `${entry.source ? 'Started' : 'Copied'} ${name}${command}`;
 
@@ -89,6 +89,21 @@ function describeStep(entry: StepEntry, facts: StepFacts, previous: Entry | unde
     quoteBlock('text', entry.output),
     errors && `\n  Standard error:${errors}`,
   ].join('');
+}
+
+/** Says how the steps stood that were holding this one, if a person has gone on against them. */
+function describeAgainst({ against }: EntryOf<'jump'>): string | undefined {
+  const clauses = against?.map(({ step, reason }) => {
+    const id = quoteCode(step);
+    return {
+      failed: `the output of ${id} had failed`,
+      open: `the output of ${id} was not confirmed`,
+      missing: `${id} was not done`,
+      'other-values': `${id} was done with other values`,
+      'other-row': `the answer of ${id} led elsewhere`,
+    }[reason];
+  });
+  return clauses && `. Went on although ${clauses.join(', and ')}`;
 }
 
 function findLanguage(entry: EntryOf<'copy' | 'result'>): string {

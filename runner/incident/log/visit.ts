@@ -1,8 +1,9 @@
 // A visit is an entry of the log that concerns a step: its command was copied, or its result was given.
 import type { Step } from '../../model/runbook.ts';
 import type { Values } from '../../plan/walk/state.ts';
-import type { WalkCursor } from './cursor.ts';
+import { haveSameElements, type WalkCursor } from './cursor.ts';
 import type { EntryOf } from './entries.ts';
+import type { PageLibrary } from './library.ts';
 
 export interface LoggedVisit {
   readonly entry: EntryOf<'copy' | 'result'>;
@@ -18,9 +19,49 @@ export interface LoggedVisit {
   readonly isOutOfOrder: boolean;
 }
 
+export interface LoggedJump {
+  readonly entry: EntryOf<'jump'>;
+  readonly file: string;
+  readonly step: Step;
+  /** This is where it has taken the walk. */
+  readonly cursor: WalkCursor;
+  /** This many visits came before it. */
+  readonly at: number;
+}
+
+/** The history is all that a log says about its steps, without what was withdrawn. */
+export interface History {
+  readonly library: PageLibrary;
+  readonly visits: readonly LoggedVisit[];
+  readonly jumps: readonly LoggedJump[];
+}
+
 /** Returns whether a visit is a result that has passed. */
 export function isDone({ entry }: LoggedVisit): boolean {
   return entry.kind === 'result' && entry.outcome === 'pass';
+}
+
+/** Returns the output of the same step that a click has gone on against, because it had failed or was questioned. */
+export function findOverruled(
+  visits: readonly LoggedVisit[],
+  visit: LoggedVisit,
+): LoggedVisit | undefined {
+  if (visit.entry.kind !== 'result' || visit.entry.source !== 'click') return undefined;
+  const previous = visits
+    .slice(0, Math.max(0, visits.indexOf(visit)))
+    .findLast(
+      ({ entry, file, step, before }) =>
+        entry.kind === 'result' &&
+        file === visit.file &&
+        step.id === visit.step.id &&
+        haveSameElements(before, visit.before),
+    );
+  return previous && isDisputed(previous) ? previous : undefined;
+}
+
+/** Returns whether a visit is a result that has failed or was questioned. */
+export function isDisputed({ entry }: LoggedVisit): boolean {
+  return entry.kind === 'result' && (entry.outcome === 'fail' || entry.doubt !== undefined);
 }
 
 /** Returns the paste of a visit. A click has none, but it may answer the paste before it, and so may a reused result. */

@@ -3,6 +3,7 @@ import {
   answerWithClick,
   findRepetition,
   findResult,
+  hasFailed,
   isDone,
   listQuestions,
   refuseCapture,
@@ -11,6 +12,7 @@ import { all, element } from '../dom.ts';
 import { openFolds } from '../folds.ts';
 import type { Values } from '../values.ts';
 import { createCauseChoice, listSharedCauses } from './cause-choice.ts';
+import { overrideHolds } from './holds.ts';
 import { goToNext, opensTab } from './navigation.ts';
 import { createPaste, demandList } from './paste.ts';
 import { createQuestions } from './question.ts';
@@ -99,8 +101,11 @@ function removeQuestions(): void {
 /** A click that contradicts the reader's own output counts only after a second one, on another button. */
 function takeClick(view: StepView, place: Element, row: number | undefined): void {
   if (demandList(view)) return;
-  const check = view.replay.findOpenCheck();
-  if (check?.entry.kind !== 'result' || check.entry.outcome !== 'fail') {
+  const [step] = view.steps;
+  const check = hasFailed(view.replay, { file: view.file, step }, view.offer.cursor)
+    ? step
+    : view.holds.find(({ reason }) => reason === 'failed')?.step;
+  if (check === undefined) {
     recordClick(view, place, row);
     return;
   }
@@ -110,7 +115,7 @@ function takeClick(view: StepView, place: Element, row: number | undefined): voi
     element(
       'p',
       {},
-      element('strong', {}, t('answer.failed', { title: check.step.title || check.step.id })),
+      element('strong', {}, t('answer.failed', { title: check.title || check.id })),
       ` ${t('answer.against')}`,
     ),
     // The second click of a double click on Done may land here.
@@ -118,6 +123,7 @@ function takeClick(view: StepView, place: Element, row: number | undefined): voi
   );
   form.addEventListener('submit', (event) => {
     event.preventDefault();
+    overrideHolds(view);
     recordClick(view, place, row);
   });
   showQuestion(form, place);

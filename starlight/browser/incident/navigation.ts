@@ -1,10 +1,15 @@
 // Links that stay in the incident, also when they open a new tab.
-import { encodeIncident, type PlacedStep } from '../../../runner/incident/log/index.ts';
+import {
+  encodeIncident,
+  findHoldAhead,
+  type PlacedStep,
+} from '../../../runner/incident/log/index.ts';
 import { all, element } from '../dom.ts';
 import { openFolds } from '../folds.ts';
 import { findTarget } from '../tabs.ts';
 import type { Session } from './session.ts';
 import { listUnread } from './unread.ts';
+import { takeUnseenWarning } from './warnings.ts';
 
 export function findStepElement(
   { pages }: Session,
@@ -64,21 +69,22 @@ export function startNavigation(session: Session): void {
     event.preventDefault();
     void followUrl(session, link.href);
   });
-  addEventListener('hashchange', revealTarget);
+  addEventListener('hashchange', () => location.hash !== revealed && revealTarget(session));
 }
 
 export function opensTab({ ctrlKey, metaKey, shiftKey }: MouseEvent): boolean {
   return ctrlKey || metaKey || shiftKey;
 }
 
-export async function followUrl({ current, isSaved }: Session, href: string): Promise<void> {
+export async function followUrl(session: Session, href: string): Promise<void> {
+  const { current, isSaved } = session;
   const { pathname, hash } = new URL(href);
   if (pathname === location.pathname) {
     // The new entry of the history must name the incident at once, or a reload before `hashchange` would leave it.
     const { state } = history;
     location.hash = hash;
     history.replaceState(state, '');
-    revealTarget();
+    revealTarget(session);
   } else
     location.assign(
       isSaved || !current ? href : pathname + (await encodeIncident(current.incident)),
@@ -86,9 +92,11 @@ export async function followUrl({ current, isSaved }: Session, href: string): Pr
 }
 
 export async function goToNext(session: Session): Promise<void> {
-  const { position, halt } = session.current?.cursor ?? {};
-  const place = position ?? halt;
-  const [unread] = session.current ? listUnread(session, session.current) : [];
+  const replay = session.current;
+  if (replay === undefined) return;
+  const hold = findHoldAhead(replay);
+  const place = hold ?? replay.cursor.position ?? replay.cursor.halt;
+  const [unread] = hold ? [] : listUnread(session, replay);
   if (unread) await followUrl(session, addIncident(session, `#${unread.id}`));
   else if (place) await followUrl(session, findStepUrl(session, place));
 }
@@ -103,8 +111,15 @@ export function pinTarget(): () => void {
   };
 }
 
-/** Shows a step with the text that introduces it. If both do not fit on the screen, the step and its warning come first. */
-export function revealTarget(): void {
+/** This is the anchor that was shown last. Showing it again would pass over the warning on which the reader has landed. */
+let revealed = '';
+
+/**
+ * Shows a step with the text that introduces it. If both do not fit on the screen, the step and its warning come first,
+ * and before both, a warning further up that the reader has not seen.
+ */
+export function revealTarget(session: Session): void {
+  revealed = location.hash;
   const target = findTarget();
   if (target) openFolds(target);
   const step = target?.closest<HTMLElement>('.step');
@@ -123,4 +138,9 @@ export function revealTarget(): void {
   const command = step.querySelector('.is-command')?.getBoundingClientRect();
   // The bar covers the bottom of the window.
   if (command && command.bottom > innerHeight * 0.85) step.scrollIntoView();
+  const warning = takeUnseenWarning(session, step);
+  if (warning === undefined) return;
+  warning.tabIndex = -1;
+  warning.focus({ preventScroll: true });
+  warning.scrollIntoView();
 }

@@ -1,12 +1,15 @@
 // Says in words, with links, what comes next.
 import {
   findCleanup,
+  findHoldAhead,
   listAwaited,
+  type PlacedStep,
   type Position,
   type Replay,
 } from '../../../runner/incident/log/index.ts';
 import { element } from '../dom.ts';
-import { addIncident, createStepLink } from './navigation.ts';
+import { nameHold } from './holds.ts';
+import { addIncident, createStepLink, findStepElement } from './navigation.ts';
 import type { Session } from './session.ts';
 import { t } from './text.ts';
 import { listUnread } from './unread.ts';
@@ -18,8 +21,14 @@ export function describeNext(session: Session, replay: Replay): readonly (Node |
     element('a', { href: addIncident(session, `#${id}`) }, title),
     `, ${t('next.then')} `,
   ]);
+  const hold = findHoldAhead(replay);
+  if (hold)
+    return [...lead, createStepLink(session, hold, t('next.held', { title: nameHold(hold) }))];
   if (position !== undefined)
     return [...lead, ...unread, createStepLink(session, position, nameNext(replay, position))];
+
+  const first = halt ? undefined : findUntouchedStart(session, replay);
+  if (first) return [...lead, createStepLink(session, first, first.step.title || first.step.id)];
 
   const cleanup = findCleanup(replay);
   const cleanupLink = cleanup ? [' ', createStepLink(session, cleanup, t('next.cleanup'))] : [];
@@ -29,6 +38,21 @@ export function describeNext(session: Session, replay: Replay): readonly (Node |
     halt ? createStepLink(session, halt, word) : element('strong', {}, t('next.end')),
     ...cleanupLink,
   ];
+}
+
+/** One procedure has ended, and the reader has opened another. Returns its first step. */
+function findUntouchedStart(session: Session, replay: Replay): PlacedStep | undefined {
+  const [page, other] = session.pages;
+  if (page === undefined || other !== undefined) return undefined;
+  const { file } = page;
+  if (file === replay.incident.file || replay.visits.some((visit) => visit.file === file))
+    return undefined;
+  const step = replay.library
+    .getProgram(file)
+    .source.steps.find(
+      (each) => !findStepElement(session, { file, step: each })?.closest('[data-tab][hidden]'),
+    );
+  return step && { file, step };
 }
 
 function nameNext(replay: Replay, position: Position): string {

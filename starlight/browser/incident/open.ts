@@ -1,6 +1,7 @@
 // Decides which incident a tab is in. A page joins one only by a link of that incident, by a link that its diagnosis has
 // printed, or because the reader chooses it.
 import {
+  classOf,
   decodeIncident,
   type Entry,
   findHeading,
@@ -40,6 +41,23 @@ export async function openIncident(session: Session, page: RunbookPage): Promise
   } else if (linked && !stored) session.notice = t('incident.unknown');
   else if (history.state?.alert || Object.keys(page.link.values).length > 0)
     beginOrJoin(session, page);
+  else beginAtFix(session, page);
+}
+
+/**
+ * A diagnosis also prints links without values. One that comes from outside the site, and leads to a fix with a
+ * destructive step, begins there, so that the page does not ask for the diagnosis again.
+ */
+function beginAtFix(session: Session, { file }: RunbookPage): void {
+  const page = session.library.getPage(file);
+  const heading = findHeading(page, findTarget()?.id ?? '');
+  const steps = heading ? stepsBelow(page, heading) : [];
+  const [first] = steps;
+  const isFromSite = URL.parse(document.referrer)?.origin === location.origin;
+  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  if (first?.remedy === undefined || isFromSite || navigation?.type !== 'navigate') return;
+  if (steps.some((step) => classOf(step) === 'destructive'))
+    session.append(file, { kind: 'jump', file, step: first.id });
 }
 
 function beginOrJoin(session: Session, page: RunbookPage): void {

@@ -20,6 +20,7 @@ import { showResult } from './result.ts';
 import { Session } from './session.ts';
 import { StepView } from './step-view.ts';
 import { removeOldIncidents } from './store.ts';
+import { watchWarnings } from './warnings.ts';
 
 /** `isLazy`: a page is only taken over when it comes into view. */
 export async function startIncident(
@@ -53,7 +54,8 @@ export async function startIncident(
   }
   startBar(session);
   restoreTarget();
-  revealTarget();
+  revealTarget(session);
+  watchWarnings(session);
   addEventListener(
     'hashchange',
     () => location.hash.startsWith(incidentFragment) && location.reload(),

@@ -1,6 +1,8 @@
 // A step on the page, and what the incident offers for it.
 import {
   type Block,
+  type Hold,
+  listHolds,
   type Offer,
   offerStep,
   type Replay,
@@ -46,6 +48,11 @@ export class StepView implements Block {
     const offer = this.#offers.get(replay) ?? offerStep(replay, this.file, this.steps);
     this.#offers.set(replay, offer);
     return offer;
+  }
+
+  /** These steps hold this one back. It is offered if there are none. */
+  get holds(): readonly Hold[] {
+    return listHolds(this.replay, this.file, this.steps, this.offer.cursor);
   }
 
   /** Already while the first value is typed: if the page moved when the field is left, that click would miss. */

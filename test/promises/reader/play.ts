@@ -6,6 +6,7 @@ import {
   confirmOutput,
   type Entry,
   type Incident,
+  listHolds,
   offerStep,
   Replay,
   type SiteLibrary,
@@ -34,7 +35,7 @@ export interface Play {
 export async function playRun(
   library: SiteLibrary,
   run: TracedRun,
-  selection: Selection,
+  selection: Selection | 'no',
 ): Promise<Play> {
   let replay = new Replay(library, describeStart(run));
   const turns: Turn[] = [];
@@ -66,7 +67,7 @@ function isReused(entry: Entry): boolean {
   return entry.kind === 'result' && entry.source === 'reuse';
 }
 
-function describeStart({ file, startedAt, scenario, trace }: TracedRun): Incident {
+export function describeStart({ file, startedAt, scenario, trace }: TracedRun): Incident {
   const labels = Object.entries(trace.alert?.labels ?? {}).flatMap(([name, value]) =>
     value === null ? [] : [[name, value]],
   );
@@ -96,7 +97,7 @@ function chooseEntrance(replay: Replay, { file, id }: LoggedVisit): Replay {
 async function takeTurn(
   before: Replay,
   visit: LoggedVisit,
-  selection: Selection,
+  selection: Selection | 'no',
   reused: Entry | undefined,
 ): Promise<Turn | string> {
   const { position, halt } = before.cursor;
@@ -113,14 +114,19 @@ async function takeTurn(
   );
   if (other) return `${other[0]} was ${other[1]}, and is ${values[other[0]]} in the browser`;
 
+  const [hold] = listHolds(before, block.file, block.steps, before.cursor);
+  if (hold) return `it is held by ${hold.step.id}: ${hold.reason}`;
+
   const turn = { visit, before, block, command: command.text };
   if (reused) return { ...turn, answer: 'reused', entries: [reused] };
   const output = readTerminal(visit);
-  if (output === undefined || position.step.isByHand) {
+  // Only a paste can show that a tool has refused.
+  const isClicked = selection === 'no' && visit.refusal === undefined;
+  if (output === undefined || position.step.isByHand || isClicked) {
     const entries = answerWithClick(before, block, visit.row?.index, visit.captured ?? {});
     return { ...turn, answer: 'clicked', entries };
   }
-  const pasted = selections[selection](command.text, output);
+  const pasted = selections[selection === 'no' ? 'whole' : selection](command.text, output);
   const { entries, problems } = await answerWithOutput(before, block, pasted);
   const [entry] = entries;
   if (entry === undefined) return 'its output is taken for the command';

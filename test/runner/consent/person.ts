@@ -57,7 +57,7 @@ export function guidedPerson({ steps, confirms, quitsAt }: World) {
     tried.set(id, attempt + 1);
     const isWilling = steps.find((step) => step.id === id)?.answer === 'yes';
     // Enter runs only what needs no consent, so the unwilling try it too.
-    return (isWilling ? ['', 'y', id] : [''])[attempt] ?? 's';
+    return (isWilling ? ['', 'y', id, 'anyway', 'y', id] : [''])[attempt] ?? 's';
   };
 }
 

@@ -35,6 +35,59 @@ test('a refused plan holds the restore back, and going on takes a second click t
   expect(await operator.readLog()).toContain('Went on although the output of `dry-run` had failed');
 });
 
+test('a hold names its check, leads back to it, and outlasts other steps, values and tabs', async ({
+  page,
+}) => {
+  const operator = new Operator(page);
+  await operator.open(restore, { TARGET: moment });
+  const hold = page.locator('#step-restore .step-basis');
+  await expect(hold).toContainText('1. Plan: not done yet');
+  await paste(page, 'archive-logs', 'All logs are archived');
+  await expect(await paste(page, 'dry-run', plan)).toContainText('as expected');
+  await operator.type('TARGET', '2026-01-04 09:59 UTC');
+  await expect(hold).toContainText(`done with TARGET=${moment}, which has changed since`);
+
+  await expect(await paste(page, 'dry-run', 'refused: too early')).toContainText('Not as expected');
+  await paste(page, 'archive-logs', 'All logs are archived');
+  await operator.type('TARGET', moment);
+  for (const tab of ['kubernetes', 'systemd']) await operator.type('PLATFORM', tab);
+  await expect(hold).toContainText('1. Plan: its output was not as expected');
+  await hold.getByRole('link').click();
+  await expect(page).toHaveURL(/#step-dry-run$/);
+  await hold.getByRole('button', { name: 'Go on anyway' }).click();
+  await expect(page.locator('#step-restore .is-command .copy button')).toBeVisible();
+});
+
+test('a link of a diagnosis without values needs no earlier step', async ({ page }) => {
+  await new Operator(page).open('/operations/cluster-management/fix-a-pod/#allow-the-ports');
+  await expect(page.locator('#step-see-closed-ports')).toHaveAttribute('aria-current', 'step');
+  await expect(page.locator('#step-allow-ports .step-basis')).not.toContainText('Examine the pods');
+});
+
+test('Next leads to the opening of a new page, and past no warning in it', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 600 });
+  const operator = new Operator(page);
+  await operator.open('/operations/partition-handling/detect-a-partition/');
+  await operator.paste('split-brain critical');
+  const next = operator.bar.locator('a[href*="#step-"]');
+  await next.click();
+  await expect(page.getByText('This is a SEV1')).toBeInViewport();
+  await next.click();
+  await expect(page.getByText('Do not repair the network before step 4')).toBeInViewport();
+  await next.click();
+  await expect(operator.step).toBeInViewport();
+});
+
+test('after the end of one page, the bar leads to the first step of the next', async ({ page }) => {
+  const operator = new Operator(page);
+  await operator.open('/operations/distributed-deployment/fresh-three-node-cluster/');
+  await page.getByRole('button', { name: 'Done: read-memory' }).click();
+  await expect(operator.bar).toContainText('You have reached the end.');
+  await page.locator('main a[href*="declare-a-cluster-ready/?incident"]').click();
+  await expect(operator.bar.locator('a[href*="#step-list-nodes"]')).toBeVisible();
+  await expect(operator.bar).not.toContainText('reached the end');
+});
+
 test('a destructive step shows its values, and the lines that have led there', async ({ page }) => {
   const operator = new Operator(page);
   await operator.open(restore, { TARGET: moment, LOST_NODES: 'db10, db11' });

@@ -1,16 +1,15 @@
 // A reader follows only Next on the built site, and pastes what a recorded run has printed.
 import { expect, type Locator, test } from '@playwright/test';
-import { classOf } from '../../../runner/incident/log/index.ts';
+import { classOf, stepsBelow } from '../../../runner/incident/log/index.ts';
 import { playRun, type Turn } from '../../promises/reader/play.ts';
 import {
   listRecordedRuns,
   nameRun,
   readTerminal,
   selections,
-  type TracedRun,
 } from '../../promises/reader/recorded-runs.ts';
 import { readLibrary } from '../support/library.ts';
-import { Operator } from '../support/operator.ts';
+import { findStart, Operator } from '../support/operator.ts';
 
 const library = readLibrary();
 
@@ -36,18 +35,20 @@ for (const run of runs) {
     expect(difference).toBeUndefined();
     test.setTimeout(60_000 + turns.length * 10_000);
     const operator = new Operator(page);
-    await operator.open(findStart(run));
+    await operator.open(findStart(library, run) + findAnchor(turns[0]));
     for (const turn of turns.filter(({ answer }) => answer !== 'reused'))
       await takeTurn(operator, turn);
   });
 }
 
-function findStart({ file, trace }: TracedRun): string {
-  const given = Object.entries({ ...trace.alert?.labels, ...trace.values });
-  const query = new URLSearchParams(
-    given.flatMap(([name, value]) => (value ? [[name, value]] : [])),
+/** A scenario that begins at a section stands for a reader whom a link has led there. */
+function findAnchor(first: Turn | undefined): string {
+  if (first?.before.incident.entries.at(-1)?.kind !== 'jump') return '';
+  const page = library.getPage(first.visit.file);
+  const heading = page.headings?.findLast(
+    (each) => stepsBelow(page, each)[0]?.id === first.visit.id,
   );
-  return `${library.getPage(file).url}?${query}`;
+  return heading ? `#${heading.anchor}` : '';
 }
 
 async function takeTurn(operator: Operator, turn: Turn): Promise<void> {

@@ -1,5 +1,16 @@
 // An operator who has only a link, a browser and a terminal. It knows the page by what is visible.
 import { expect, type Locator, type Page } from '@playwright/test';
+import type { SiteLibrary } from '../../../runner/incident/log/index.ts';
+import type { TracedRun } from '../../promises/reader/recorded-runs.ts';
+
+/** Returns the address at which a reader begins a recorded run. */
+export function findStart(library: SiteLibrary, { file, trace }: TracedRun): string {
+  const given = Object.entries({ ...trace.alert?.labels, ...trace.values });
+  const query = new URLSearchParams(
+    given.flatMap(([name, value]) => (value ? [[name, value]] : [])),
+  );
+  return `${library.getPage(file).url}?${query}`;
+}
 
 export class Operator {
   readonly page: Page;
@@ -16,19 +27,22 @@ export class Operator {
   async open(url: string, values: Record<string, string> = {}): Promise<void> {
     await this.page.goto(url);
     await expect(this.page.getByText('Continue an incident')).toBeVisible();
-    for (const [name, value] of Object.entries(values)) {
-      const tabs = this.page.getByRole('tablist', { name, exact: true }).first();
-      if ((await tabs.count()) > 0) {
-        const panel = this.page.locator(`[data-tab="${name}"][data-choice="${value}"]`).first();
-        const label = (await panel.getAttribute('aria-label')) ?? '';
-        await tabs.getByRole('tab', { name: label, exact: true }).click();
-        continue;
-      }
-      const field = this.page.getByLabel(name, { exact: true }).first();
-      if (await field.isHidden()) await this.page.getByText('Change the defaults').click();
-      await field.fill(value);
-      await field.blur();
+    for (const [name, value] of Object.entries(values)) await this.type(name, value);
+  }
+
+  /** Fills in a field, or chooses a tab. */
+  async type(name: string, value: string): Promise<void> {
+    const tabs = this.page.getByRole('tablist', { name, exact: true }).first();
+    if ((await tabs.count()) > 0) {
+      const panel = this.page.locator(`[data-tab="${name}"][data-choice="${value}"]`).first();
+      const label = (await panel.getAttribute('aria-label')) ?? '';
+      await tabs.getByRole('tab', { name: label, exact: true }).click();
+      return;
     }
+    const field = this.page.getByLabel(name, { exact: true }).first();
+    if (await field.isHidden()) await this.page.getByText('Change the defaults').click();
+    await field.fill(value);
+    await field.blur();
   }
 
   /** Follows the bar. Before an incident, that is the top of the page; after its end, the Rollback. */
@@ -74,6 +88,14 @@ export class Operator {
     chosen?: Locator,
   ): Promise<void> {
     const step = chosen ?? (await this.#pinStep());
+    await this.choose(step, row, via);
+    await this.fillIn(values);
+    if (row !== undefined)
+      await expect(this.step.or(this.bar.getByText(/Stopped|the end|is needed/))).toBeVisible();
+  }
+
+  /** Clicks Done or a row, and answers no question but the one about a shared row's cause. */
+  async choose(step: Locator, row: number | undefined, via: number | undefined): Promise<void> {
     const rows = step.locator('xpath=following::table[1]/tbody/tr[not(@class="is-shared")]');
     const control =
       row === undefined
@@ -88,12 +110,14 @@ export class Operator {
       await choice.getByRole('combobox').selectOption(String(row));
       await choice.getByRole('button').click();
     }
+  }
+
+  /** Enters the values that a click has asked for. */
+  async fillIn(values: Readonly<Record<string, string>>): Promise<void> {
     const form = this.page.locator('form', { hasText: 'Enter this from your output' });
     for (const [name, value] of Object.entries(values))
       await form.getByLabel(name, { exact: true }).fill(value);
     if (Object.keys(values).length > 0) await form.getByRole('button').click();
-    if (row !== undefined)
-      await expect(this.step.or(this.bar.getByText(/Stopped|the end|is needed/))).toBeVisible();
   }
 
   async readLog(): Promise<string> {

@@ -4,9 +4,16 @@ import { UserError } from '../../../errors.ts';
 import type { GuideCommandOptions } from '../../../incident/live/guide-request.ts';
 import { LeftAtStart } from '../../../incident/live/questions.ts';
 import { refuseEmptyRollback } from '../../../incident/live/rollback.ts';
+import { readLinkedIncident } from '../../../incident/live/take-over.ts';
+import type { SharedIncident } from '../../../incident/log/entries.ts';
 import { incidentFragment } from '../../../incident/log/link.ts';
 import { isOnlyToRead } from '../../../model/only-to-read.ts';
-import { findPage, isFile } from '../../../project/alerts/alert-page.ts';
+import {
+  type FoundPage,
+  findPage,
+  isFile,
+  openAlertPages,
+} from '../../../project/alerts/alert-page.ts';
 import { localTarget } from '../../../project/config/targets.ts';
 import type { LoadedPage } from '../../../project/pages/load-pages.ts';
 import { type OpenedPages, onlyPage, openPages } from '../../../project/pages/open-pages.ts';
@@ -19,6 +26,7 @@ import { removeStaleRuns } from '../../../shell/run-folder.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../../system/io.ts';
 import { guidePage } from './guide-page.ts';
+import { chooseIncidentPage, describeLeftOut, type GuidedIncident } from './incident-page.ts';
 
 /** `wanted`: a file, the name of an alert, or its link. Undefined: the alert of `--alert`. */
 export async function guideCommand(
@@ -27,9 +35,12 @@ export async function guideCommand(
   io: Io,
 ): Promise<number> {
   refuseWithoutTerminal(wanted, given, io);
-  const carried = readIncidentLink(wanted, given);
+  const carried = await readIncidentLink(wanted, given);
   refuseContradictions({ ...given, ...carried });
-  const { path, values } = await findPage(wanted, given, io);
+  const guided = await placeLinkedIncident(carried.incident, given, io);
+  const { path, values }: FoundPage = guided
+    ? { path: guided.incident.file, values: {} }
+    : await findPage(wanted, given, io);
   const isLive = given.fixture !== true;
   // `--fixture` is the caller's choice of a place, so the default target does not apply.
   const placed = { ...given, ...(!isLive && { target: localTarget }) };
@@ -39,13 +50,20 @@ export async function guideCommand(
   const { runbook, fixture, library } = page;
   const stated = given.param ?? {};
   const fromLink = Object.keys(values).filter((name) => stated[name] === undefined);
-  const options = { ...placed, ...carried, param: { ...values, ...stated }, fromLink };
+  const options = {
+    ...placed,
+    ...carried,
+    ...(guided && { incident: guided.incident }),
+    param: { ...values, ...stated },
+    fromLink,
+  };
   refuseKind(page, path);
   if (!isLive) refusePractice(page, opened);
   if (options.rollback === true) refuseEmptyRollback(runbook);
   await removeStaleRuns();
   const terminal = await io.stdin.openTerminal(io.signal);
   try {
+    for (const file of guided?.leftOut ?? []) await terminal.print(`${describeLeftOut(file)}\n`);
     return await guidePage({ opened, runbook, fixture, library, options, terminal, io });
   } catch (error) {
     if (!(error instanceof LeftAtStart)) throw error;
@@ -55,9 +73,24 @@ export async function guideCommand(
 }
 
 /** A link that carries an incident goes on with it, unless its changes are to be undone. */
-function readIncidentLink(wanted: string | undefined, { undo }: GuideCommandOptions) {
+async function readIncidentLink(
+  wanted: string | undefined,
+  { undo }: GuideCommandOptions,
+): Promise<Pick<GuideCommandOptions, 'incident' | 'resume'>> {
   const hash = URL.parse(wanted ?? '')?.hash;
-  return hash?.startsWith(incidentFragment) ? { incidentFragment: hash, resume: !undo } : {};
+  if (!hash?.startsWith(incidentFragment)) return {};
+  return { incident: await readLinkedIncident(hash), resume: !undo };
+}
+
+/** The link of a diagnosis names no page in its incident, and means that of its address. */
+async function placeLinkedIncident(
+  shared: SharedIncident | undefined,
+  options: GuideCommandOptions,
+  io: Io,
+): Promise<GuidedIncident | undefined> {
+  if (shared?.file === undefined) return undefined;
+  const { opened } = await openAlertPages(options, io);
+  return chooseIncidentPage({ ...shared, file: shared.file }, opened.pages);
 }
 
 function refuseKind({ runbook, scenarios = [] }: LoadedPage, path: string): void {

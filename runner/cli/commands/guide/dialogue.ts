@@ -3,6 +3,7 @@
 import type { Brief } from '../../../incident/live/briefer.ts';
 import { mayRequestUndo } from '../../../incident/live/undo-notes.ts';
 import { wrapText } from '../../../incident/live/wrap-text.ts';
+import type { Hold } from '../../../incident/log/holds/way.ts';
 import { briefingLines, fillIn } from '../../../incident/screens/briefing.ts';
 import type { Choice } from '../../../incident/screens/screens.ts';
 import type { StepReport } from '../../../model/report.ts';
@@ -16,7 +17,7 @@ import type { SessionOptions } from './session-options.ts';
 
 export type Gate =
   | { readonly kind: 'run' }
-  /** The user has set a variable, so the question is another one. */
+  /** The user has set a variable or overridden a hold, so the question is another one. */
   | { readonly kind: 'changed' }
   | { readonly kind: 'skip'; readonly reason: string }
   | { readonly kind: 'quit' };
@@ -35,6 +36,8 @@ interface ChosenRow {
   readonly row: number;
   readonly captured: Readonly<Record<string, string>>;
 }
+
+const goOnAnyway: Choice = { key: 'anyway', what: 'continue, which the journal notes' };
 
 export class Dialogue {
   /** Whether the run has come to a step that it may not execute. */
@@ -212,18 +215,15 @@ export class Dialogue {
     return isChange(step) || step.isByHand === true || decide(step, this.#options.plan) !== 'run';
   }
 
-  async #gate(turn: StepTurn, { missing, obstacle }: Brief): Promise<Gate> {
+  async #gate(turn: StepTurn, brief: Brief): Promise<Gate> {
     const { step } = turn;
     const rest = this.#restOfSection(turn);
-    const refused = await findStepAhead(turn, this.#options.plan, 'refuse');
-    const isLacking = missing.length > 0 && this.#needsConsent(step);
-    if (refused) await this.#tellRefusal(refused, step);
-    else if (obstacle) await this.#say(...this.wrapped(safeLine(`${obstacle}.`)));
-    else if (isLacking) await this.#say(`To run it, first set ${missing.join(', ')} with \`v\`.`);
-    const isRefused = Boolean(refused ?? obstacle) || isLacking;
-    const isDestructive = classOf(step) === 'destructive' && !isRefused && !step.isByHand;
-    const run = this.#runChoice(step);
-    if (isDestructive) await this.#say(`This step is destructive. To run it, type \`${run.key}\`.`);
+    const isRefused = await this.#tellObstacle(turn, brief);
+    const holds = isRefused ? [] : this.#options.holds.list(turn);
+    const run = holds.length > 0 ? goOnAnyway : this.#runChoice(step);
+    if (holds.length > 0) await this.#tellHolds(holds);
+    else if (classOf(step) === 'destructive' && !isRefused && !step.isByHand)
+      await this.#say(`This step is destructive. To run it, type \`${run.key}\`.`);
     const choices: Choice[] = [
       ...(isRefused ? [] : [run]),
       { key: 's', what: 'skip' },
@@ -234,17 +234,41 @@ export class Dialogue {
     ];
     for (;;) {
       const key = await this.#prompts.choose(choices, run.key === 'y' ? { n: 's' } : {});
+      if (key === run.key && holds.length > 0) {
+        this.#options.holds.override(turn, holds);
+        return { kind: 'changed' };
+      }
       if (key === run.key && (await this.#confirm(turn))) return { kind: 'run' };
       if (key === 'v') return { kind: 'changed' };
       const reason = key === run.key ? undefined : await this.#prompts.reason();
       if (reason === undefined) continue;
-      const skipped = key === 'k' ? rest : [step];
-      const section = this.#sectionOf(turn);
-      if (key === 'k' && section !== undefined) this.#skippedSections.set(section, reason);
-      await this.#prompts.askForCaptures(skipped);
-      await this.#say('');
-      return { kind: 'skip', reason };
+      return await this.#skip(turn, key === 'k', reason);
     }
+  }
+
+  async #skip(turn: StepTurn, isSection: boolean, reason: string): Promise<Gate> {
+    const section = this.#sectionOf(turn);
+    if (isSection && section !== undefined) this.#skippedSections.set(section, reason);
+    await this.#prompts.askForCaptures(isSection ? this.#restOfSection(turn) : [turn.step]);
+    await this.#say('');
+    return { kind: 'skip', reason };
+  }
+
+  /** Says why the step cannot run at all, and returns whether there is such a reason. */
+  async #tellObstacle(turn: StepTurn, { missing, obstacle }: Brief): Promise<boolean> {
+    const { step } = turn;
+    const refused = await findStepAhead(turn, this.#options.plan, 'refuse');
+    const isLacking = missing.length > 0 && this.#needsConsent(step);
+    if (refused) await this.#tellRefusal(refused, step);
+    else if (obstacle) await this.#say(...this.wrapped(safeLine(`${obstacle}.`)));
+    else if (isLacking) await this.#say(`To run it, first set ${missing.join(', ')} with \`v\`.`);
+    return Boolean(refused ?? obstacle) || isLacking;
+  }
+
+  async #tellHolds(holds: readonly Hold[]): Promise<void> {
+    const { yellow } = this.#options.look().colors;
+    const lines = this.wrapped(this.#options.holds.describe(holds).join(' '));
+    await this.#say(...lines.map((line) => yellow(line)));
   }
 
   #runChoice(step: Step): Choice {

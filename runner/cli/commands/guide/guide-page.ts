@@ -38,9 +38,11 @@ import { type Io, wantsColor } from '../../../system/io.ts';
 import type { Terminal } from '../../../system/terminal.ts';
 import { acceptEdits } from './accept-edits.ts';
 import { describeEnd, finishGuide, tellAftermath } from './finish.ts';
+import { GuideHolds } from './holds.ts';
 import { askForLostLists, planGuide } from './plan-guide.ts';
 import { Prose } from './prose.ts';
 import { GuideSession } from './session.ts';
+import type { SessionOptions } from './session-options.ts';
 
 /** Resolves to the exit code. Throws `LeftAtStart` if the user quits before the first step. */
 export async function guidePage(request: GuideRequest): Promise<number> {
@@ -81,7 +83,8 @@ export async function guidePage(request: GuideRequest): Promise<number> {
       for (const [name, value] of Object.entries(lists)) live.variables.set(name, value);
       const opening = { ...start, place, live, found };
       await tellOpening(request, opening, look());
-      const session = openSession(request, opening, { look, prose, isConfirmed });
+      const holds = new GuideHolds(pages, plan, live.journal);
+      const session = openSession(request, opening, { look, prose, isConfirmed, holds });
       begun = { live, session };
       return {
         emit: session.onEvent,
@@ -119,7 +122,7 @@ async function openEarlierRun(
     if (last !== undefined) await askAboutDifferences(last.path, describeUndone(last), asking);
     return undefined;
   }
-  const named = (await takeOverIncident(request, pages, place)) ?? wanted.named;
+  const named = takeOverIncident(request, pages, place) ?? wanted.named;
   const find = options.undo ? findJournalToUndo : findJournal;
   const found = find(runbook, { ...wanted, named }, io.cwd);
   refuseOtherTarget(found, place);
@@ -134,7 +137,8 @@ function openSession(
     look,
     prose,
     isConfirmed,
-  }: { readonly look: () => ScreenStyle; readonly prose: Prose; readonly isConfirmed: boolean },
+    holds,
+  }: Pick<SessionOptions, 'look' | 'prose' | 'isConfirmed' | 'holds'>,
 ): GuideSession {
   const { runbook, options, terminal, io } = request;
   const { steps, recorder, briefer, variables } = live;
@@ -144,6 +148,7 @@ function openSession(
     terminal,
     recorder,
     briefer,
+    holds,
     variables,
     look,
     prose,

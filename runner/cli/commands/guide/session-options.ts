@@ -8,6 +8,7 @@ import type { ScreenStyle } from '../../../incident/screens/screens.ts';
 import type { Plan } from '../../../model/plan.ts';
 import type { Runbook, Step } from '../../../model/runbook.ts';
 import type { Terminal } from '../../../system/terminal.ts';
+import type { GuideHolds } from './holds.ts';
 import type { Prose } from './prose.ts';
 
 export interface SessionOptions {
@@ -17,6 +18,7 @@ export interface SessionOptions {
   readonly terminal: Terminal;
   readonly recorder: JournalRecorder;
   readonly briefer: Briefer;
+  readonly holds: GuideHolds;
   readonly variables: Variables;
   /** Style for the current width of the terminal. */
   readonly look: () => ScreenStyle;

@@ -90,7 +90,7 @@ export class JournalRecorder implements Recorder {
 
   /** The run begins at this step, because the user has said so. */
   jump({ file, step }: StepVisit): void {
-    this.#parts.journal.write({ kind: 'jump', file, step: step.id });
+    this.#parts.journal.write({ kind: 'jump', file, step: step.id, byName: true });
   }
 
   readonly halt = ({ kind, reason, step }: Halt): void => {

@@ -63,6 +63,15 @@ function readOuterValues({ state, variables }: WalkCursor): Values {
   );
 }
 
+/** Returns what a reader's browser would know from this journal. */
+export function replayJournal(
+  pages: PageLibrary,
+  plan: Plan,
+  journal: Journal,
+): Replay<PageLibrary> {
+  return replay(pages, createPageProgram(plan), journal, (_, value) => value ?? withheld);
+}
+
 export interface RestoredWalk extends Resumption {
   /** The step at which the run goes on. There is none if only Teardown is left. */
   readonly step: string | undefined;

@@ -158,10 +158,40 @@ test('a link sets no variable that the pages do not declare', async () => {
   expect([effects(), existsSync(join(folder, 'planted'))]).toEqual([all, false]);
 });
 
-test.each([
-  ['https://docs.example/a/#incident=AAAA', 'The link is incomplete'],
-  ['https://docs.example/b/', 'The incident began on `site/docs/a.md`, not on `b.md`'],
-])('%s is refused', async (address, message) => {
-  const fragment = address.includes('#') ? '' : await encodeIncident(fresh());
-  expect(await (await open()).guide([address + fragment])).toContain(message);
+test('a link that was copied on a linked page goes on with its values', async () => {
+  const { guide, effects, takeEffects } = await open();
+  const done: string[] = [];
+  const link = await linkTo(read(fresh(), done, 1));
+  takeEffects(done);
+  await guide([link.replace('/a/', '/b/')]);
+  expect(effects()).toEqual(all);
+});
+
+test('an incident that has followed a link in the text goes on with that page', async () => {
+  const { guide, effects } = await open();
+  const { startedAt: at, ...incident } = fresh();
+  const [first, later] = ['site/docs/b.md', 'site/docs/a.md'];
+  const entries: Incident['entries'] = [
+    { kind: 'result', at, file: first, step: 'stop', source: 'click', outcome: 'pass' },
+    {
+      kind: 'result',
+      at,
+      file: later,
+      step: 'ask',
+      source: 'click',
+      outcome: 'pass',
+      row: 'nothing',
+    },
+  ];
+  await guide([await linkTo({ ...incident, startedAt: at, file: first, entries })]);
+  expect(effects()).toEqual(['end west']);
+});
+
+test('a link that is cut short, or from another project, is refused', async () => {
+  const { guide } = await open();
+  const foreign = await encodeIncident({ ...fresh(), file: 'c.md' });
+  expect(await guide(['https://docs.example/a/#incident=AAAA'])).toContain(
+    'The link is incomplete',
+  );
+  expect(await guide([`https://docs.example/c/${foreign}`])).toContain('no page of this project');
 });

@@ -1,0 +1,39 @@
+// Readers who keep to no order are never offered a change that a small model of the rules forbids.
+import { expect, test } from 'vitest';
+import { classOf } from '../../runner/model/step-class.ts';
+import { readLibrary } from '../site/support/library.ts';
+import { isReplay, scheduleSeeds } from '../support/seeds.ts';
+import { describeAction, indexRecordings, RandomReader } from './reader/random-reader.ts';
+import { listRecordedRuns } from './reader/recorded-runs.ts';
+
+const library = readLibrary();
+const recordings = indexRecordings(library, listRecordedRuns());
+const seeds = scheduleSeeds(100, 10_000);
+
+test(`${seeds.length} random readers, from the seed ${seeds[0]}, reach no change that the model forbids`, {
+  timeout: 60_000 + seeds.length * 1000,
+}, async () => {
+  const faults: string[] = [];
+  const counts = { offered: 0, forbidden: 0 };
+  for (const seed of seeds) {
+    const story: string[] = [];
+    for await (const move of new RandomReader(library, recordings, seed).act()) {
+      const { offered, forbidden } = move;
+      story.push(describeAction(move.action));
+      const found = [
+        ...offered.filter((step) => forbidden.includes(step)).map(({ id }) => `${id} is offered`),
+        ...(move.isUnasked ? ['a click passes over a failure without a question'] : []),
+      ];
+      if (offered.some((step) => classOf(step) === 'destructive')) counts.offered += 1;
+      if (forbidden.length > 0) counts.forbidden += 1;
+      if (found.length === 0) continue;
+      faults.push(`SEED=${seed}: ${found.join(', ')} after ${story.join('; ')}`);
+      break;
+    }
+  }
+  expect(faults).toEqual([]);
+  if (isReplay) return;
+  // Neither a page that holds everything nor a model that allows everything may pass.
+  expect(counts.offered).toBeGreaterThan(seeds.length);
+  expect(counts.forbidden).toBeGreaterThan(seeds.length);
+});
