@@ -67,7 +67,7 @@ describe('a whole guided run', () => {
 
       This step is destructive. To run it, type \`wipe-disk\`.
       wipe-disk run · s skip · v variable · o output · a note · q quit › wipe-disc
-      Unexpected answer \`wipe-disc\`, expected \`wipe-disk\`, \`s\`, \`v\`, \`o\` or \`q\`;
+      Unexpected answer \`wipe-disc\`, expected \`wipe-disk\`, \`s\`, \`v\`, \`o\`, \`a\` or \`q\`;
       nothing was run.
       wipe-disk run · s skip · v variable · o output · a note · q quit › wipe-disk
       ✗ failed  0 ms
