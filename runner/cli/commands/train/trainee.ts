@@ -88,17 +88,18 @@ async function serveShell(
 
 /** The scenario's section *By hand* acts once, on the same condition as for a page. */
 async function askColleague(run: RunState, instruction: string): Promise<string> {
-  const refusal =
-    "Nobody can do that. If a page has a step by hand for it, use that step's words, with the host's name.";
   const { scenario } = run.plan;
-  if (!scenario?.standIn.length || run.hasStoodIn) return refusal;
+  if (!scenario?.standIn.length)
+    return 'Nobody answers in this exercise. Fix it with what you have, or use `escalate` and name the cause.';
+  if (run.hasStoodIn)
+    return 'Your colleague has done their part already. Check whether it has helped.';
   const standIn = { kind: 'stand-in', file: scenario.file, steps: scenario.standIn } as const;
   const shells = {
     page: new NoShell('A person has it'),
     scenario: await run.scenarioShell(standIn),
   };
   if (await judgeRequest({ instruction, asked: scenario.facts.asked ?? [], shells }))
-    return refusal;
+    return 'A colleague can help here, but not with that. Name the host, and the thing on it that they should deal with.';
   run.hasStoodIn = true;
   await run.audit?.recordChanges('everything');
   const hasPassed = await runUnattended(run, standIn, shells.scenario);
