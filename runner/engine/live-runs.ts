@@ -6,13 +6,14 @@ import type { LiveRequest } from '../incident/live/live-request.ts';
 import { type LiveEnd, LiveRun } from '../incident/live/live-run.ts';
 import type { Plan } from '../model/plan.ts';
 import type { RunbookReport } from '../model/report.ts';
+import type { Step } from '../model/runbook.ts';
 import { safeLine } from '../results/report/safe-lines.ts';
 import type { RunbookContext, RunbookResult } from '../run/context.ts';
 import { isBad } from '../run/outcome.ts';
 import { runPlan } from '../run/run-plan.ts';
 import { reportPlanNotRun } from '../run/run-with-retries.ts';
 import type { Operator } from './lead.ts';
-import { lookAhead, refuseByPolicy } from './policy.ts';
+import { findRefusal, lookAhead } from './policy.ts';
 
 /** Throws a `UserError` if a colleague has the page. */
 export async function runAttended(
@@ -46,12 +47,15 @@ export async function runUnattendedLive(
   onEnd: (aftermath: readonly string[]) => void,
 ): Promise<RunbookResult> {
   const { plan, io } = request;
+  const refusal = findRefusal(plan, context.gate);
+  if (refusal !== undefined) return reportRefusal(plan, context, refusal);
   let live: LiveRun;
   try {
-    refuseByPolicy(plan, context.gate);
     live = await LiveRun.begin(request);
   } catch (error) {
-    return reportRefusal(plan, context, error);
+    if (!isUserError(error) && !isHostTrouble(error)) throw error;
+    const reason = [error.message, isUserError(error) && error.hint].filter(Boolean).join('; ');
+    return reportRefusal(plan, context, { reason });
   }
   const { recorder, variables, journal } = live;
   let end: LiveEnd = { how: 'interrupted' };
@@ -77,13 +81,15 @@ export async function runUnattendedLive(
 }
 
 /** A page that is refused or locked, or whose journal cannot be written, keeps only itself from running. */
-function reportRefusal(plan: Plan, { emit }: RunbookContext, error: unknown): RunbookResult {
-  if (!isUserError(error) && !isHostTrouble(error)) throw error;
-  const reason = [error.message, isUserError(error) && error.hint].filter(Boolean).join('; ');
+function reportRefusal(
+  plan: Plan,
+  { emit }: RunbookContext,
+  { reason, step }: { readonly reason: string; readonly step?: Step },
+): RunbookResult {
   const emitOthers: typeof emit = (event) => {
     if (event.kind !== 'runbook-finished') emit(event);
   };
-  const report = reportPlanNotRun(plan, 'error', reason, emitOthers, 'The run has not begun');
+  const report = reportPlanNotRun(plan, 'error', reason, emitOthers, 'The run has not begun', step);
   return { report, bash: '' };
 }
 

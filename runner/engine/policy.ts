@@ -1,16 +1,21 @@
 // Holds an unattended live run to its target's policy, so that it stops before its first change and not halfway.
-import { UserError } from '../errors.ts';
+
 import type { Plan } from '../model/plan.ts';
+import type { Step } from '../model/runbook.ts';
 import { classOf } from '../model/step-class.ts';
 import { describeRefusal, findObjection, findStepAhead, listGuardedSteps } from '../run/consent.ts';
 import type { StepGate } from '../run/context.ts';
 
-/** Throws if a step that the run takes in any case may not run. `confirm` gets the confirmations that the policy wants. */
-export function refuseByPolicy(plan: Plan, confirm: StepGate | undefined): void {
+/** Returns a step that the run takes in any case, and may not run. `confirm` gets the confirmations that the policy wants. */
+export function findRefusal(
+  plan: Plan,
+  confirm: StepGate | undefined,
+): { readonly step: Step; readonly reason: string } | undefined {
   for (const { step } of listGuardedSteps([plan])) {
-    const objection = findObjection(step, plan, confirm !== undefined);
-    if (objection !== undefined) throw new UserError(objection);
+    const reason = findObjection(step, plan, confirm !== undefined);
+    if (reason !== undefined) return { step, reason };
   }
+  return undefined;
 }
 
 /** Returns a gate that lets no change begin unless the steps that the run may need after it may run too. */

@@ -5,6 +5,7 @@ import type { RunEvent } from '../model/event.ts';
 import { mayChange, type Plan } from '../model/plan.ts';
 import { findFailedGuard, type RunbookReport, waitsForPerson } from '../model/report.ts';
 import { routedSteps } from '../model/route.ts';
+import type { Step } from '../model/runbook.ts';
 import { type Outcome, worstOutcome } from '../model/verdict.ts';
 import type { PlanRunner, RunbookContext, RunbookResult } from './context.ts';
 import { describeRun } from './describe-run.ts';
@@ -80,17 +81,22 @@ function withHistory(last: RunbookReport, bad: readonly RunbookReport[]): Runboo
   return { ...worst, reason: `${reason}did not pass in ${all.length} runs` };
 }
 
-/** Report of a runbook that was not started; every step has the reason, or else `ofSteps`. */
+/** Report of a runbook that was not started; every step has the reason, or else `ofSteps`. A `refused` step has an error. */
 export function reportPlanNotRun(
   plan: Plan,
   outcome: 'skip' | 'error',
   reason: string,
   emit: (event: RunEvent) => void,
   ofSteps = reason,
+  refused?: Step,
 ): RunbookReport {
   emit({ kind: 'runbook-started', plan: maskPlan(plan, new RunValues(plan, {}).masker) });
   const steps = plan.phases.flatMap((phase) =>
-    phase.steps.map((step) => reportNotRun(phase, step, 'skip', ofSteps)),
+    phase.steps.map((step) =>
+      step === refused
+        ? reportNotRun(phase, step, 'error', reason)
+        : reportNotRun(phase, step, 'skip', ofSteps),
+    ),
   );
   for (const report of steps) emit({ kind: 'step-finished', report });
   const report: RunbookReport = {

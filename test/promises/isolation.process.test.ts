@@ -176,6 +176,10 @@ const keep: Way = async (caller) => {
 const useLibrary =
   (path: string, fixturePath?: string): Way =>
   async ({ cwd, env, files }) => {
+    // The library keeps its record in the working directory.
+    const before = process.cwd();
+    process.chdir(cwd);
+    onTestFinished(() => process.chdir(before));
     const parse = (file: string) =>
       parseRunbook({ path: join(cwd, file), text: files[file] ?? '' }).runbook;
     const { plans } = planRuns(parse(path), fixturePath ? parse(fixturePath) : undefined);

@@ -82,6 +82,10 @@ describe('an untested page', () => {
   test('is refused by the library, unless the caller names a target whose policy is open', async () => {
     const text = page(fence('bash', 'echo wipe >"$EFFECTS"') + look);
     const { cwd, effects } = await project({ ...base, 'docs/p.md': text });
+    // The library keeps its journal and its record in the working directory.
+    const before = process.cwd();
+    process.chdir(cwd);
+    onTestFinished(() => process.chdir(before));
     const { runbook } = parseRunbook({ path: join(cwd, 'docs/p.md'), text });
     const env = { PATH: process.env['PATH'] ?? '', EFFECTS: join(cwd, 'effects') };
     const options = { env, signal: new AbortController().signal, environment: {} };
@@ -90,7 +94,7 @@ describe('an untested page', () => {
         if (event.kind === 'run-finished') return event.report.runbooks[0]?.steps[0]?.reason;
       throw new Error('The run has no report');
     };
-    const target = { name: 'here', prefix: [], env: {} };
+    const target = { name: 'here', prefix: [], env: { RUNBOOK_LOCKS: join(cwd, 'locks') } };
     expect(await run()).toContain('`local: true`');
     expect(await run({ target })).toContain("`policy: 'open'`");
     expect(effects()).toBeUndefined();

@@ -44,7 +44,7 @@ test('what a node exports to a bucket is verified, listed and pruned there', asy
   await bucket.remove(`${snapshot}/node-1/orders.jsonl`);
   expect(await engram(`verify --source ${place}`)).toMatchObject({
     code: 1,
-    stdout: `${snapshot} node-1: \`${snapshot}/node-1/orders.jsonl\` is missing\n`,
+    stdout: `${snapshot} node-1: \`${snapshot}/node-1/orders.jsonl\` is missing\nThe backup is damaged\n`,
   });
   await bucket.remove(`${snapshot}/node-1/export.json`);
   expect(await engram(`verify --source ${place}`)).toMatchObject({
