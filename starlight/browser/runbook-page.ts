@@ -6,7 +6,6 @@ import { startCommand } from './command.ts';
 import { all, element } from './dom.ts';
 import { parametersOf, startFields } from './fields.ts';
 import { startFolds } from './folds.ts';
-import { showOldChecks } from './old-checks.ts';
 import { type RunbookPage, t, type ValueSource } from './page.ts';
 import { takeFiredAlert } from './storage.ts';
 import { chooseTabs, startTabs } from './tabs.ts';
@@ -51,7 +50,6 @@ export function startRunbookPage(root: HTMLElement): RunbookPage {
   for (const step of all(root, '[data-needs]')) startCommand(step, page);
   startTabs(page);
   startFolds();
-  showOldChecks(root);
   fillInAlert(root, link);
   if (alert) showOnlyAlert(root, alert);
   else if (!isContinued && !location.search && !location.hash && root.querySelector('.is-asked'))

@@ -8,6 +8,7 @@ import type { VFile } from 'vfile';
 import {
   allSteps,
   type Clients,
+  isQuestion,
   parseRunbook,
   type Runbook,
   type Step,
@@ -67,8 +68,10 @@ export function remarkSteps({ escalation, clients }: StepOptions = {}) {
       // The remaining steps in the map come later on the page.
       const below = [...left.values()].flatMap((each) => [each, each.undo ?? []].flat());
       const listLater = ({ undo }: Step) => (undo === undefined ? below : [undo, ...below]);
-      const captures = steps.flatMap((step) => valuesToKeep(step, listLater(step)));
-      const rowCaptures = steps.flatMap((step) => rowValuesToKeep(step, listLater(step)));
+      // A question has no output, and the page itself takes its values.
+      const commands = steps.filter((step) => !isQuestion(step));
+      const captures = commands.flatMap((step) => valuesToKeep(step, listLater(step)));
+      const rowCaptures = commands.flatMap((step) => rowValuesToKeep(step, listLater(step)));
       const own = takeExpectations(parent, index, first, page.linesBefore);
       const warning = first.warning === undefined ? undefined : parent.children[index - 1];
       const start = warning === undefined ? index : index - 1;

@@ -1,6 +1,12 @@
 // Groups a command, or the commands of a transcript, with all blocks of expected output.
 import type { Code, RootContent } from 'mdast';
-import { describeDialect, listNeeds, type Runbook, type Step } from '../../runner/index.ts';
+import {
+  describeDialect,
+  isQuestion,
+  listNeeds,
+  type Runbook,
+  type Step,
+} from '../../runner/index.ts';
 import type { StepText } from '../labels/steps.ts';
 import { changesSlot, outputSlot } from '../output/step-output.ts';
 import { escapeHtml } from '../text/html.ts';
@@ -41,7 +47,7 @@ export function toGroup(
   const command: StepFence = isTranscript
     ? { kind: 'transcript', stepId, code }
     : { kind: 'command', stepId, code };
-  const matchers = expectations.map(({ node: block, of }) => ({
+  const matchers = (isQuestion(first) ? [] : expectations).map(({ node: block, of }) => ({
     ...block,
     meta: toFenceMeta({ kind: 'expectation', stepId, caption: expectationCaption(of, t) }),
   }));

@@ -4,6 +4,7 @@ import { fillInAlert } from '../alert.ts';
 import { startDashboardLinks } from '../dashboard-links.ts';
 import { all } from '../dom.ts';
 import { startInlineCommands } from '../inline-commands.ts';
+import { showOldChecks } from '../old-checks.ts';
 import type { RunbookPage, StepValues, ValueSource } from '../page.ts';
 import { withDefaults } from '../values.ts';
 import { startAnswers } from './answers.ts';
@@ -35,6 +36,7 @@ export async function startIncident(
   for (const page of pages) {
     startInlineCommands(page);
     startDashboardLinks(page);
+    showOldChecks(page.root);
   }
   const session = new Session(new SiteLibrary(published), pages);
   // A row of an older page may mean something else by now.

@@ -5,7 +5,7 @@ test.use({ viewport: { width: 390, height: 800 } });
 
 test.beforeEach(async ({ page }) => {
   await page.goto('/operations/node-care/with-questions/');
-  await page.getByText('Choose your answer below.').waitFor();
+  await page.getByRole('button', { name: 'Answer: last-good' }).waitFor();
 });
 
 const choose = (page: Page, answer: string) =>

@@ -40,6 +40,12 @@ test('steps inside lists, with indented fences, are steps like any other', async
     expect(await page.evaluate(() => navigator.clipboard.readText()), id).toBe(
       code.includes('$PID') ? `export PID=9\n${code}` : code,
     );
+    // The destructive step is held until those above it are done.
+    await page.getByRole('button', { name: `Done: ${id}` }).click();
+    if (id === 'start-it') {
+      await page.locator('.question').getByLabel('PID').fill('9');
+      await page.keyboard.press('Enter');
+    }
   }
   expect(steps.length).toBe(6);
 });

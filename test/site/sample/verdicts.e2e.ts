@@ -23,8 +23,11 @@ for (const [path, text] of pages) {
 
 for (const path of ['/operations/disk-care/never-ran/', '/status/']) {
   test(`${path} shows a check on a target, and the reader’s clock makes it old`, async ({
-    page,
+    browser,
   }) => {
+    // A clock belongs to its context, and would stay wrong for the next test.
+    await using context = await browser.newContext();
+    const page = await context.newPage();
     const line = page.locator('.target-check');
     const old = line.getByText('That check is old');
     await page.goto(path);
@@ -131,6 +134,7 @@ test('the list of runbooks shows the same verdicts', async ({ page }) => {
     ['Edited after its run', 'outdated'],
     ['Not run yet', 'never run'],
     ['A step that fails', 'failed'],
+    ['Ask the shop team', 'never run'],
     ['Bring a stopped service back', 'passed'],
     ['Read between the steps', 'never run'],
     ['Show every kind of block', 'never run'],
