@@ -51,7 +51,7 @@ async function findDifferences(seed, shell, bench) {
   for (const [index, { failing, how, mustStop }] of tries.entries()) {
     const file = join(bench.folder, `${seed}-runner-${failing}`);
     shell.session.prepend(`CALLS=${file} FAILING=${failing} HOW=${how}; `);
-    const { outcome } = judgeStep(step, await shell.observe(shellTextOf(step)), {});
+    const { outcome, reason } = judgeStep(step, await shell.observe(shellTextOf(step)), {});
     const all = inBash[index];
     const place = all.findIndex((call) => call.split(' ')[0] === `${failing}`);
     const expected =
@@ -60,7 +60,7 @@ async function findDifferences(seed, shell, bench) {
         : { outcome: 'pass', calls: all };
     const seen = { outcome, calls: readCalls(file) };
     if (JSON.stringify(seen) !== JSON.stringify(expected))
-      differences.push({ seed, risk, code: program.code, failing, how, expected, seen });
+      differences.push({ seed, risk, code: program.code, failing, how, expected, seen, reason });
   }
   return differences;
 }
@@ -87,3 +87,19 @@ for (const { name, bench, share, PATH = process.env['PATH'], needsIt } of shells
     expect(differences.slice(0, 3)).toEqual([]);
   });
 }
+
+test('the failure of a job never counts against the next step', async () => {
+  const folder = await scratchFolder({ ...data, 'commands.sh': commands });
+  const shell = localShell.openShell({ env: { ...currentEnvironment(), DATA: folder } });
+  await shell.run(`. ${folder}/commands.sh; CALLS=/dev/null FAILING=1 HOW=no`);
+  const steps = ['produce 1 small | tail -n 1 & wait\nact end', 'act 2\nact end'].flatMap((code) =>
+    stepsOf(`~~~bash risk=mutating\n${code}\n~~~\n`),
+  );
+  // It is a race between the job and its step, which a busy host loses in one of 25 rounds.
+  for (let round = 0; round < 100; round++) {
+    const outcomes = [];
+    for (const step of steps)
+      outcomes.push(judgeStep(step, await shell.observe(shellTextOf(step)), {}).outcome);
+    expect(outcomes, `round ${round}`).toEqual(['fail', 'pass']);
+  }
+});
