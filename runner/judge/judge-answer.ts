@@ -65,14 +65,18 @@ export function judgeGivenAnswer(
   asking: Asking,
 ): Reply | string | undefined {
   const text = given[nameAnswer(step)];
-  const filled = listChoices(step).filter(
-    ({ fields }) =>
-      fields.length > 0 && fields.every(({ capture }) => Object.hasOwn(given, capture)),
-  );
-  const [only, other] = filled;
+  const [only, other] = listChoices(step).filter((choice) => isFilled(choice, given, asking));
   if (only !== undefined && other === undefined) {
     const isNamedLikeValue = only.fields.some(({ capture }) => capture === nameAnswer(step));
     if (text === undefined || isNamedLikeValue) return judgeChoice(only, given, asking);
   }
   return text === undefined ? undefined : judgeAnswer(step, text, asking);
+}
+
+/** A parameter of the page is given whatever the person would answer, so it does not choose a row. */
+function isFilled({ row, fields }: Choice, given: Values, { parameters }: Asking): boolean {
+  const names = fields.map(({ capture }) => capture);
+  const isOwn = (name: string) =>
+    row === undefined || parameters.every((parameter) => parameter.name !== name);
+  return names.some(isOwn) && names.every((name) => Object.hasOwn(given, name));
 }

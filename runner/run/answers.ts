@@ -20,7 +20,8 @@ export async function findReply(
   const { answers = {} } = plan.scenario.facts;
   const given = Object.hasOwn(answers, step.id) ? answers[step.id] : undefined;
   if (!isQuestion(step)) {
-    // By hand acts once. After that, a step that only looks needs nobody.
+    // Only By hand can make a change, and it acts once. After that, a step that only looks needs nobody.
+    if (isChange(step)) return undefined;
     const isDone = given !== undefined || (run.hasStoodIn && classOf(step) === 'read-only');
     return isDone ? { captured: {} } : undefined;
   }

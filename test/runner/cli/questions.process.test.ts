@@ -76,6 +76,16 @@ describe('a scenario', () => {
     expect(await judge('`no errors`', '`all is well`')).not.toBe(0);
   });
 
+  test('does not count an answer as a change by hand', async () => {
+    const fix = fence('text name=fix by=hand risk=mutating undo="unneeded: a test"', 'Replug.');
+    const { runbook } = await livePage(fix + check('health', 'fine'), '', {
+      '_scenarios/one.md': scenario('{ fix: done }'),
+    });
+    const { stdout } = await runbook('run _scenarios/one.md --json');
+    expect(JSON.parse(stdout).runbooks[0].end).not.toBe('fixed');
+    expect(stdout).toContain('must be done by hand');
+  });
+
   test('covers a second step by hand that only looks', async () => {
     const look = (name: string) => fence(`text name=${name} by=hand risk=read-only`, 'Look.');
     const file = scenario('{}').replace(
@@ -104,6 +114,15 @@ test('an unattended run stops at a question, unless `--param` has answered it', 
   });
   expect(await run(' --param WHICH_LINE=errors --param VERSION=7')).toMatchObject({ exitCode: 0 });
   expect((await run(' --param NODE=db-c')).effects).toEqual(['back to 7', 'drain db-c']);
+});
+
+test('a parameter of the page does not choose the row that captures it', async () => {
+  const declared = '  parameters:\n    NODE: { description: A node., example: db-a }\n';
+  const { runbook } = await livePage(body, declared);
+  expect(await runbook('run a.md --target here --param NODE=db-c')).toMatchObject({
+    exitCode: 4,
+    effects: [],
+  });
 });
 
 describe('the guide', () => {
