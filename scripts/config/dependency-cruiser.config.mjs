@@ -16,8 +16,8 @@ const phases = [
   'mask',
   'results/report',
   'incident/screens',
-  'cli/commands/update/rewrite',
-  'cli/commands/vacuity/examine',
+  'authoring/update/rewrite',
+  'authoring/vacuity/examine',
 ];
 const sharedByPhases = 'model/|page/(?:bash|sql)/|mask/secrets\\.ts$|system/random-word\\.ts$';
 const tools = [
@@ -66,7 +66,10 @@ const opsLayers = [
 /** The folders of `runner/`, from the top. Each may import those that follow it. */
 const runnerLayers = [
   'cli',
-  'incident/(?:check|diagnose)',
+  'exercises',
+  'servers',
+  'authoring',
+  'incident/(?:check|diagnose|guide)',
   'engine',
   'incident/(?:live|log|screens)',
   'project',
@@ -242,6 +245,14 @@ export default {
       from: { path: folder(`runner/${layer}`) },
       to: { path: `^runner/(${runnerLayers.slice(0, index + 1).join('|')})/` },
     })),
+    {
+      name: 'runner-arguments-are-read-in-cli',
+      comment:
+        'Only runner/cli/ reads the command line. Declare the option in the `command.ts` of its command, and pass its value in.',
+      severity: 'error',
+      from: { path: folder('runner'), pathNot: folder('runner/cli') },
+      to: { path: '(^|/)node_modules/commander/' },
+    },
     {
       name: 'runner-engine-has-one-entrance',
       comment:

@@ -1,8 +1,8 @@
 // The assertions of a page body, examined on what its steps printed.
 
-import { assertionsOf } from '../../runner/cli/commands/vacuity/examine/assertion.ts';
-import { type Examined, examine } from '../../runner/cli/commands/vacuity/examine/examine.ts';
-import type { Seen } from '../../runner/cli/commands/vacuity/examine/seen.ts';
+import { assertionsOf } from '../../runner/authoring/vacuity/examine/assertion.ts';
+import { type Examined, examine } from '../../runner/authoring/vacuity/examine/examine.ts';
+import type { Seen } from '../../runner/authoring/vacuity/examine/seen.ts';
 import { judgeStep } from '../../runner/judge/judge-step.ts';
 import { stepsOf } from './judge-page.ts';
 import { observed } from './observations.ts';

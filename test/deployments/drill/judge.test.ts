@@ -2,12 +2,8 @@
 import { expect, test } from 'vitest';
 import type { Notification } from '../../../lab/monitoring/notification.ts';
 import { config } from '../../../runbook.config.ts';
-import { expectedOf } from '../../../runner/cli/commands/drill/expected.ts';
-import {
-  judgeDrill as judgeAny,
-  spanOf,
-  worstOf,
-} from '../../../runner/cli/commands/drill/judge.ts';
+import { expectedOf } from '../../../runner/exercises/drill/expected.ts';
+import { judgeDrill as judgeAny, spanOf, worstOf } from '../../../runner/exercises/drill/judge.ts';
 import type { RunbookReport } from '../../../runner/index.ts';
 import { judgeRecording, notificationProblems } from '../../../scripts/drill/judge.ts';
 

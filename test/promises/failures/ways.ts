@@ -1,7 +1,7 @@
 // For each command of `runbook`, a use of it on a page that cannot go on. Each resolves to what the user gets to see.
 import { expect, onTestFinished } from 'vitest';
-import { connect } from '../../runner/cli/commands/mcp/assistant.ts';
 import { cliEnvironment, main, node, startCli } from '../../runner/cli/run-cli.ts';
+import { connect } from '../../runner/servers/mcp/assistant.ts';
 import { awaitReceiver, startChat } from '../../support/chat.ts';
 import { openTerminal } from '../../support/terminal.ts';
 

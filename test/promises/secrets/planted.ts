@@ -1,6 +1,6 @@
 // A project whose steps print secrets that nobody has declared. They are drawn from a seed.
 import { createHash } from 'node:crypto';
-import { step } from '../../runner/cli/commands/guide/live-pages.ts';
+import { step } from '../../runner/incident/guide/live-pages.ts';
 import { firstSeed } from '../../support/seeds.ts';
 
 export const docs = 'src/content/docs';

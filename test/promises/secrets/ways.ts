@@ -8,8 +8,8 @@ import {
   StreamMessageReader,
   StreamMessageWriter,
 } from 'vscode-jsonrpc/node';
-import { approve, connect } from '../../runner/cli/commands/mcp/assistant.ts';
 import { cliEnvironment, main, node, startCli } from '../../runner/cli/run-cli.ts';
+import { approve, connect } from '../../runner/servers/mcp/assistant.ts';
 import { awaitReceiver, startChat } from '../../support/chat.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { openTerminal } from '../../support/terminal.ts';

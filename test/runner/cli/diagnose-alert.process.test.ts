@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../../support/scratch.ts';
-import { effectsIn, step } from './commands/guide/live-pages.ts';
-import { routedFiles, scenario } from './commands/guide/routed-pages.ts';
+import { effectsIn, step } from '../incident/guide/live-pages.ts';
+import { routedFiles, scenario } from '../incident/guide/routed-pages.ts';
 import { page, runCli } from './run-cli.ts';
 
 const full = { tags: ['full'] };

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { openTerminal } from '../../support/terminal.ts';
 import { inFolder } from '../consent/person.ts';
+import { journalPath } from '../incident/guide/guide-page.ts';
 import { table } from '../plan/walk/walk-pages.ts';
-import { journalPath } from './commands/guide/guide-page.ts';
-import { connect, requestOf } from './commands/mcp/assistant.ts';
+import { connect, requestOf } from '../servers/mcp/assistant.ts';
 import { check, fence, livePage } from './live-page.ts';
 import { cliEnvironment, main, node } from './run-cli.ts';
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { connect } from './commands/mcp/assistant.ts';
+import { connect } from '../servers/mcp/assistant.ts';
 import { fence, livePage } from './live-page.ts';
 import { page } from './run-cli.ts';
 

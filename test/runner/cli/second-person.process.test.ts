@@ -6,8 +6,8 @@ import { patience, startChat } from '../../support/chat.ts';
 import { needs } from '../../support/needs.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { openTerminal } from '../../support/terminal.ts';
-import { journalPath } from './commands/guide/guide-page.ts';
-import { connect, requestOf } from './commands/mcp/assistant.ts';
+import { journalPath } from '../incident/guide/guide-page.ts';
+import { connect, requestOf } from '../servers/mcp/assistant.ts';
 import { effect, fence, livePage } from './live-page.ts';
 import { cliEnvironment, main, node, runCli, startCli } from './run-cli.ts';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { reporterNames } from '../../../runner/results/files/reporter-option.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { connect } from './commands/mcp/assistant.ts';
+import { connect } from '../servers/mcp/assistant.ts';
 import { page, readIfThere, runCli } from './run-cli.ts';
 
 /** Its dots keep it from looking like a key, so it is masked only because it is declared. */

@@ -1,7 +1,7 @@
 // A page whose copy of a shared section lacks steps of its source does not run unattended.
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { Catalog } from '../../../runner/cli/commands/mcp/catalog.ts';
+import { Catalog } from '../../../runner/servers/mcp/catalog.ts';
 import type { Io } from '../../../runner/system/io.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { check, effect, fence } from './live-page.ts';

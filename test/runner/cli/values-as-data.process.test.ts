@@ -1,8 +1,8 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are bash
 // Labels and captured output are data for every command that runs a page.
 import { expect, test } from 'vitest';
-import { openGuide } from './commands/guide/guide-page.ts';
-import { connect } from './commands/mcp/assistant.ts';
+import { openGuide } from '../incident/guide/guide-page.ts';
+import { connect } from '../servers/mcp/assistant.ts';
 import { check, fence, livePage } from './live-page.ts';
 import { page } from './run-cli.ts';
 

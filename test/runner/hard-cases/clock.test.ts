@@ -10,13 +10,13 @@ test('no duration is measured by the clock on the wall', () => {
   const others = new Set([
     'project/pages/page-cache.ts',
     // Its moments are compared with those of notifications, which the fixture's receiver has stamped.
-    'cli/commands/drill/run-drill.ts',
+    'exercises/drill/run-drill.ts',
     'incident/live/journal/file.ts',
     'incident/live/journal/private-values.ts',
-    'cli/commands/mcp/step-gate.ts',
-    'cli/commands/receive/drill.ts',
+    'servers/mcp/step-gate.ts',
+    'servers/receive/drill.ts',
     // A message outlasts the process, and `Retry-After` may be a date.
-    'cli/commands/receive/outbox.ts',
+    'servers/receive/outbox.ts',
     'system/chat/post.ts',
     // They only format time stamps.
     'incident/log/from-report.ts',

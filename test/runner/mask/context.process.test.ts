@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { findLeaks, readWritten } from '../../promises/secrets/search.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { livePage, step } from '../cli/commands/guide/live-pages.ts';
 import { runCli } from '../cli/run-cli.ts';
+import { livePage, step } from '../incident/guide/live-pages.ts';
 
 const hex = '9f2c41d07be85a36'.repeat(2) + 'c05d7e19a4b3f862'.repeat(2);
 

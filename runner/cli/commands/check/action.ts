@@ -1,6 +1,11 @@
 // `runbook check`: reports all problems of the pages without running them.
 
 import { relative, resolve } from 'node:path';
+import { checkAcrossFiles, fixSharedSections } from '../../../authoring/check/across-files.ts';
+import { checkAlerts } from '../../../authoring/check/alerts.ts';
+import { identify, omitKnown, readBaseline } from '../../../authoring/check/baseline.ts';
+import { checkLooseEnds } from '../../../authoring/check/loose-ends.ts';
+import { checkUsage } from '../../../authoring/check/usage.ts';
 import { UserError } from '../../../errors.ts';
 import type { Diagnostic } from '../../../model/diagnostic.ts';
 import { importedTag } from '../../../model/imported.ts';
@@ -27,11 +32,6 @@ import { exitCodes } from '../../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../../system/io.ts';
 import { annotationRoot, isOutside } from '../../../system/repository.ts';
 import { version } from '../../../system/version.ts';
-import { checkAcrossFiles, fixSharedSections } from './across-files.ts';
-import { checkAlerts } from './alerts.ts';
-import { identify, omitKnown, readBaseline } from './baseline.ts';
-import { checkLooseEnds } from './loose-ends.ts';
-import { checkUsage } from './usage.ts';
 
 export interface CheckCommandOptions extends PageOptions {
   readonly json: boolean;

@@ -3,6 +3,12 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir, totalmem } from 'node:os';
 import { join, relative, resolve } from 'node:path';
+import { Keeper } from '../../../engine/keep/keeper.ts';
+import { loadChecks } from '../../../exercises/drill/checks.ts';
+import { type Expected, expectedOf } from '../../../exercises/drill/expected.ts';
+import { judgeDrill, type Observed, spanOf, worstOf } from '../../../exercises/drill/judge.ts';
+import { type DrillContext, runDrill } from '../../../exercises/drill/run-drill.ts';
+import { type Drill, selectDrills } from '../../../exercises/drill/select.ts';
 import { openProject } from '../../../incident/diagnose/project.ts';
 import { loadConfig } from '../../../project/config/config.ts';
 import { openPages, type PageOptions } from '../../../project/pages/open-pages.ts';
@@ -13,15 +19,9 @@ import { type DrillResult, keepDrills, readDrills } from '../../../results/files
 import { count } from '../../../results/report/format-time.ts';
 import { safeLine } from '../../../results/report/safe-lines.ts';
 import { runConcurrently } from '../../../run/schedule/ordered-events.ts';
+import { DiagnosisDrill } from '../../../servers/receive/drill.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import type { Io } from '../../../system/io.ts';
-import { DiagnosisDrill } from '../receive/drill.ts';
-import { Keeper } from '../run/keep/keeper.ts';
-import { loadChecks } from './checks.ts';
-import { type Expected, expectedOf } from './expected.ts';
-import { judgeDrill, type Observed, spanOf, worstOf } from './judge.ts';
-import { type DrillContext, runDrill } from './run-drill.ts';
-import { type Drill, selectDrills } from './select.ts';
 import { resultTable } from './table.ts';
 
 export interface DrillCommandOptions extends PageOptions {

@@ -1,6 +1,12 @@
 // `runbook guide`: leads one person through one page, step by step.
 
 import { UserError } from '../../../errors.ts';
+import { guidePage } from '../../../incident/guide/guide-page.ts';
+import {
+  chooseIncidentPage,
+  describeLeftOut,
+  type GuidedIncident,
+} from '../../../incident/guide/incident-page.ts';
 import type { GuideCommandOptions } from '../../../incident/live/guide-request.ts';
 import { LeftAtStart } from '../../../incident/live/questions.ts';
 import { refuseEmptyRollback } from '../../../incident/live/rollback.ts';
@@ -25,8 +31,6 @@ import {
 import { removeStaleRuns } from '../../../shell/run-folder.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../../system/io.ts';
-import { guidePage } from './guide-page.ts';
-import { chooseIncidentPage, describeLeftOut, type GuidedIncident } from './incident-page.ts';
 
 /** `wanted`: a file, the name of an alert, or its link. Undefined: the alert of `--alert`. */
 export async function guideCommand(

@@ -3,6 +3,19 @@
 import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { globSync } from 'glob';
+import {
+  Collection,
+  cramFile,
+  markdownFile,
+  renameFiles,
+} from '../../../authoring/import/collection.ts';
+import {
+  type Conversion,
+  convert,
+  convertInCollection,
+  staysAsItIs,
+} from '../../../authoring/import/convert.ts';
+import { convertImage } from '../../../authoring/import/images.ts';
 import { UserError } from '../../../errors.ts';
 import { readAlertRules } from '../../../project/alerts/alert-rules.ts';
 import type { AlertRule } from '../../../project/alerts/rule-file.ts';
@@ -14,9 +27,6 @@ import { exitCodes } from '../../../system/exit-code.ts';
 import type { Io } from '../../../system/io.ts';
 import { readInput } from '../../../system/read-input.ts';
 import { createFolder, giveToCaller } from '../../../system/sudo-owner.ts';
-import { Collection, cramFile, markdownFile, renameFiles } from './collection.ts';
-import { type Conversion, convert, convertInCollection, staysAsItIs } from './convert.ts';
-import { convertImage } from './images.ts';
 import { listNotes, mostNotes, type PlacedNote, summarizeNotes } from './notes.ts';
 
 export interface ImportOptions {

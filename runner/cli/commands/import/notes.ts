@@ -1,7 +1,8 @@
 // Prints the notes of an import so that they fit on a screen.
+
+import type { ImportNote } from '../../../authoring/import/page.ts';
 import { count } from '../../../results/report/format-time.ts';
 import { safeLine } from '../../../results/report/safe-lines.ts';
-import type { ImportNote } from './page.ts';
 
 export interface PlacedNote extends ImportNote {
   readonly file: string;

@@ -2,13 +2,13 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import pc from 'picocolors';
+import type { FirstFile } from '../../../authoring/init/first-pages.ts';
+import { scaffoldNightlyCheck } from '../../../authoring/init/nightly-check.ts';
+import { type ScaffoldOptions, scaffold } from '../../../authoring/init/scaffold.ts';
 import { UserError } from '../../../errors.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../../system/io.ts';
 import { createFolder, giveToCaller } from '../../../system/sudo-owner.ts';
-import type { FirstFile } from './first-pages.ts';
-import { scaffoldNightlyCheck } from './nightly-check.ts';
-import { type ScaffoldOptions, scaffold } from './scaffold.ts';
 
 export interface InitCommandOptions extends ScaffoldOptions {
   readonly json: boolean;

@@ -13,7 +13,7 @@ export function addLsp(program: Command, io: Io, onExit: OnExit): void {
     .option('--stdio', 'use standard input and output; always on')
     .addHelpText('after', examples([['runbook lsp', 'in the configuration of an editor']]))
     .action(async () => {
-      const { lspCommand } = await import('./action.ts');
+      const { lspCommand } = await import('../../../servers/lsp/server.ts');
       onExit(await lspCommand(io));
     });
 }

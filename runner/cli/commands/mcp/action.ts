@@ -5,13 +5,13 @@ import { McpServer } from '@modelcontextprotocol/server';
 import { serveStdio } from '@modelcontextprotocol/server/stdio';
 import { resolveTarget } from '../../../project/config/targets.ts';
 import { openPages, type PageOptions } from '../../../project/pages/open-pages.ts';
+import { Catalog } from '../../../servers/mcp/catalog.ts';
+import { PageSessions } from '../../../servers/mcp/page-sessions.ts';
+import { addTools } from '../../../servers/mcp/tools.ts';
 import { removeStaleRuns } from '../../../shell/run-folder.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import type { Io } from '../../../system/io.ts';
 import { version } from '../../../system/version.ts';
-import { Catalog } from './catalog.ts';
-import { PageSessions } from './page-sessions.ts';
-import { addTools } from './tools.ts';
 
 export interface McpOptions extends PageOptions {
   readonly target?: string;

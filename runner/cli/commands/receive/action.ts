@@ -8,15 +8,15 @@ import type { PageOptions } from '../../../project/pages/open-pages.ts';
 import { refusePages } from '../../../project/runs/prepare-runs.ts';
 import { refuseUndeclared } from '../../../project/runs/refuse-runs.ts';
 import { safeLine } from '../../../results/report/safe-lines.ts';
+import type { Log } from '../../../servers/receive/metrics.ts';
+import { startReceiver } from '../../../servers/receive/receiver.ts';
+import { provideTokenFile } from '../../../servers/receive/token.ts';
 import { removeStaleRuns } from '../../../shell/run-folder.ts';
 import type { Format } from '../../../system/chat/chats.ts';
 import { openWebhook, readSecret } from '../../../system/chat/webhook.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import type { Io } from '../../../system/io.ts';
 import { stateFolder } from '../../../system/state-folder.ts';
-import type { Log } from './metrics.ts';
-import { startReceiver } from './receiver.ts';
-import { provideTokenFile } from './token.ts';
 
 export interface ReceiveOptions extends PageOptions {
   readonly postTo: string;

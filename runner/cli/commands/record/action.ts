@@ -4,6 +4,7 @@ import { relative, resolve } from 'node:path';
 import { UserError } from '../../../errors.ts';
 import { type LoadedConfig, loadConfig } from '../../../project/config/config.ts';
 import { recordsOutput } from '../../../project/config/runbook-config.ts';
+import { readReportRuns } from '../../../project/results/report-runs.ts';
 import {
   addToRecord,
   defaultRecord,
@@ -20,7 +21,6 @@ import { count } from '../../../results/report/format-time.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import type { Io } from '../../../system/io.ts';
 import { prepareReport, writeReport } from '../../../system/write-report.ts';
-import { readReportRuns } from './report-runs.ts';
 
 export interface RecordOptions {
   readonly out?: string;

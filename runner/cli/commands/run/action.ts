@@ -6,6 +6,7 @@ import type { RunReport } from '../../../model/report.ts';
 import { recordsOutput } from '../../../project/config/runbook-config.ts';
 import { localTarget } from '../../../project/config/targets.ts';
 import type { OpenedRecord } from '../../../project/results/open-record.ts';
+import type { ChosenRuns } from '../../../project/runs/changed.ts';
 import {
   type PreparedRuns,
   type PrepareOptions,
@@ -25,7 +26,6 @@ import type { ReporterChoice } from '../../../results/files/reporter-option.ts';
 import type { JudgedTest } from '../../../results/record/judge.ts';
 import { exitCodes, judgeRun } from '../../../system/exit-code.ts';
 import { type Io, isLive } from '../../../system/io.ts';
-import type { ChosenRuns } from './changed.ts';
 
 export interface RunCommandOptions extends PrepareOptions, ReportingOptions {
   /** Default 1. */
@@ -131,7 +131,7 @@ async function choosePlans(
     return {};
   }
   if (changed !== undefined) {
-    const { chooseChanged } = await import('./changed.ts');
+    const { chooseChanged } = await import('../../../project/runs/changed.ts');
     return chooseChanged(record.judge(), opened, { ...options, changed }, io);
   }
   const reuses = (reuse ?? opened.settings.config.reuse) && !fresh && step === undefined;
@@ -158,7 +158,9 @@ async function runPlans(
   // Reading a report takes longer than a short page. Only the order of parallel runs and the progress line need it.
   const isScheduled = plans.length > 1 && (isWatched || (jobs ?? 1) !== 1);
   const durations = isScheduled ? await readDurations(report, io) : undefined;
-  const keeper = options.keep ? new (await import('./keep/keeper.ts')).Keeper(retry) : undefined;
+  const keeper = options.keep
+    ? new (await import('../../../engine/keep/keeper.ts')).Keeper(retry)
+    : undefined;
   const deferTeardown = keeper?.deferTeardown;
   const lead = { kind: 'nobody', gate, retries: retry, keepGoing, deferTeardown } as const;
   const runs = plans.map((plan) => ({ plan, lead }));

@@ -6,15 +6,20 @@ import { join, relative, resolve } from 'node:path';
 import { Engine } from '../../../engine/engine.ts';
 import type { Trainee } from '../../../engine/lead.ts';
 import { HostTrouble } from '../../../errors.ts';
+import { chooseExercise } from '../../../exercises/train/choose.ts';
+import { listHarm } from '../../../exercises/train/harm.ts';
+import {
+  describeTrouble,
+  type ExerciseRecord,
+  formatBriefing,
+  formatDebriefing,
+} from '../../../exercises/train/texts.ts';
+import { letPersonAct } from '../../../exercises/train/trainee.ts';
 import type { PageOptions } from '../../../project/pages/open-pages.ts';
 import { findPageUrl } from '../../../project/pages/page-url.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import type { Io } from '../../../system/io.ts';
 import { stateFolder, writeState } from '../../../system/state-folder.ts';
-import { chooseExercise } from './choose.ts';
-import { listHarm } from './harm.ts';
-import { describeTrouble, type ExerciseRecord, formatBriefing, formatDebriefing } from './texts.ts';
-import { letPersonAct } from './trainee.ts';
 
 export interface TrainOptions extends PageOptions {
   readonly seed?: number;

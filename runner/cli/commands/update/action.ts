@@ -1,6 +1,15 @@
 // `runbook update`: runs the pages and replaces samples that no longer match with the observed output.
 
 import { resolve } from 'node:path';
+import { FileUpdate, filesOfPlan } from '../../../authoring/update/file-update.ts';
+import { readPageFile, refuseReadOnly } from '../../../authoring/update/page-file.ts';
+import {
+  formatPage,
+  formatStops,
+  formatTotals,
+  type PageOutcome,
+} from '../../../authoring/update/print-update.ts';
+import { planUpdate, runPage } from '../../../authoring/update/run-page.ts';
 import { Engine } from '../../../engine/engine.ts';
 import type { Masker } from '../../../mask/masker.ts';
 import { type RunbookReport, waitsForPerson } from '../../../model/report.ts';
@@ -12,10 +21,6 @@ import {
 import { removeStaleRuns } from '../../../shell/run-folder.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../../system/io.ts';
-import { FileUpdate, filesOfPlan } from './file-update.ts';
-import { readPageFile, refuseReadOnly } from './page-file.ts';
-import { formatPage, formatStops, formatTotals, type PageOutcome } from './print-update.ts';
-import { planUpdate, runPage } from './run-page.ts';
 
 export interface UpdateCommandOptions extends PrepareOptions {
   /** Also adds samples to steps that have none. Default false. */

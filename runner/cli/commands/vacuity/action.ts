@@ -1,6 +1,15 @@
 // `runbook vacuity`: runs the pages and checks for each assertion that some other output would make it fail. Then it
 // checks for each scenario that its Outcome fails without the page, and that it refuses a hand-over that says nothing.
 
+import { hasOutcome } from '../../../authoring/vacuity/control/plan-control.ts';
+import {
+  type ControlOptions,
+  noControls,
+  runControls,
+} from '../../../authoring/vacuity/control/run-controls.ts';
+import { Ledger } from '../../../authoring/vacuity/examine/ledger.ts';
+import { examineRun } from '../../../authoring/vacuity/examine-run.ts';
+import { Progress } from '../../../authoring/vacuity/progress.ts';
 import { Engine } from '../../../engine/engine.ts';
 import { NothingToDo } from '../../../errors.ts';
 import type { Plan } from '../../../model/plan.ts';
@@ -15,13 +24,8 @@ import { safeLine } from '../../../results/report/safe-lines.ts';
 import type { AfterStepHook, AttemptedStep } from '../../../run/after-step.ts';
 import { exitCodes, judgeRun } from '../../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../../system/io.ts';
-import { hasOutcome } from './control/plan-control.ts';
-import { type ControlOptions, noControls, runControls } from './control/run-controls.ts';
 import { addControls, toDocument, withoutAssertions } from './document.ts';
-import { Ledger } from './examine/ledger.ts';
-import { examineRun } from './examine-run.ts';
 import { formatFindings, formatRun } from './print-vacuity.ts';
-import { Progress } from './progress.ts';
 
 export interface VacuityCommandOptions extends PrepareOptions, ControlOptions {
   /** Default: both. */

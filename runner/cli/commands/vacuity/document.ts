@@ -1,12 +1,13 @@
 // The output of `runbook vacuity --json`.
+
+import type { Controls } from '../../../authoring/vacuity/control/run-controls.ts';
+import type { AssertionFinding, Ledger } from '../../../authoring/vacuity/examine/ledger.ts';
 import type { RunReport } from '../../../model/report.ts';
 import type {
   VacuityAssertion,
   VacuityControl,
   VacuityDocument,
 } from '../../../results/report/vacuity-schema.ts';
-import type { Controls } from './control/run-controls.ts';
-import type { AssertionFinding, Ledger } from './examine/ledger.ts';
 
 export function toDocument(ledger: Ledger, report: RunReport): VacuityDocument {
   const { findings } = ledger;

@@ -1,6 +1,11 @@
 // Prints the result of `runbook vacuity`: a line per run, then each assertion that cannot fail with its place on the
 // page, the assertions that could not be examined, and the totals.
 import pc from 'picocolors';
+import {
+  formatControlFindings,
+  formatControlTotals,
+} from '../../../authoring/vacuity/control/print-controls.ts';
+import type { RunTally } from '../../../authoring/vacuity/examine-run.ts';
 import type { Plan } from '../../../model/plan.ts';
 import { formatFrame } from '../../../results/report/code-frame.ts';
 import { count, formatTime } from '../../../results/report/format-time.ts';
@@ -8,8 +13,6 @@ import { planName, surroundings } from '../../../results/report/name.ts';
 import { safeLine } from '../../../results/report/safe-lines.ts';
 import { shortenLine } from '../../../results/report/shorten.ts';
 import type { VacuityAssertion, VacuityDocument } from '../../../results/report/vacuity-schema.ts';
-import { formatControlFindings, formatControlTotals } from './control/print-controls.ts';
-import type { RunTally } from './examine-run.ts';
 
 /** Longest list of one kind. Further entries are only counted. */
 const listed = 20;

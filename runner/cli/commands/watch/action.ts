@@ -1,6 +1,26 @@
 // `runbook watch`: reruns pages when they change, one round at a time.
 import { relative } from 'node:path';
 import pc from 'picocolors';
+import {
+  type ChangeSource,
+  pollFolders,
+  watchFolders,
+} from '../../../authoring/watch/folder-watch.ts';
+import { planRound, type RoundOptions } from '../../../authoring/watch/round.ts';
+import {
+  type ChangeKind,
+  changesBetween,
+  type Versions,
+  versionsOf,
+} from '../../../authoring/watch/versions.ts';
+import {
+  configFiles,
+  type Dependents,
+  findDependents,
+  findPages,
+  findScenarios,
+  foldersToWatch,
+} from '../../../authoring/watch/watched.ts';
 import { isUserError } from '../../../errors.ts';
 import { loadConfig } from '../../../project/config/config.ts';
 import { resolveTarget } from '../../../project/config/targets.ts';
@@ -9,18 +29,7 @@ import { openPages } from '../../../project/pages/open-pages.ts';
 import { safeLine } from '../../../results/report/safe-lines.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import { type Io, isLive, wantsColor } from '../../../system/io.ts';
-import { type ChangeSource, pollFolders, watchFolders } from './folder-watch.ts';
 import { PageStatuses } from './page-statuses.ts';
-import { planRound, type RoundOptions } from './round.ts';
-import { type ChangeKind, changesBetween, type Versions, versionsOf } from './versions.ts';
-import {
-  configFiles,
-  type Dependents,
-  findDependents,
-  findPages,
-  findScenarios,
-  foldersToWatch,
-} from './watched.ts';
 
 export interface WatchCommandOptions extends RoundOptions {
   /** Polls the files instead of using file system events. Default false. */

@@ -1,6 +1,6 @@
 // The link of an alert leads to its page, whatever publishes the page.
 import { expect, test } from 'vitest';
-import { checkAlerts } from '../../../../runner/cli/commands/check/alerts.ts';
+import { checkAlerts } from '../../../../runner/authoring/check/alerts.ts';
 import type { AlertsConfig } from '../../../../runner/project/config/runbook-config.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 

@@ -1,6 +1,6 @@
 // Links in rule files and sites that are not laid out like ours.
 import { expect, test } from 'vitest';
-import { checkAlerts } from '../../../../runner/cli/commands/check/alerts.ts';
+import { checkAlerts } from '../../../../runner/authoring/check/alerts.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
 const url = 'https://sre.example/';

@@ -1,6 +1,6 @@
 // The links of alerts under the config of the plugin's guide, which names no address.
 import { expect, test } from 'vitest';
-import { checkAlerts } from '../../../../runner/cli/commands/check/alerts.ts';
+import { checkAlerts } from '../../../../runner/authoring/check/alerts.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
 const host = 'https://sre.example';

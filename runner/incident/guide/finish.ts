@@ -1,0 +1,171 @@
+// Ends a guided run: how it has ended, its last screen and its exit code.
+
+import type { Plan } from '../../model/plan.ts';
+import type { RunbookReport, StepReport } from '../../model/report.ts';
+import { type Outcome, worstOutcome } from '../../model/verdict.ts';
+import { count } from '../../results/report/format-time.ts';
+import { describeOmission } from '../../results/report/reservations.ts';
+import { safeLine } from '../../results/report/safe-lines.ts';
+import { exitCodes } from '../../system/exit-code.ts';
+import type { Terminal } from '../../system/terminal.ts';
+import type { GuideRequest } from '../live/guide-request.ts';
+import { splitUndoRuns } from '../live/journal/changes.ts';
+import type { JournalWriter } from '../live/journal/file.ts';
+import type { EarlyEnd } from '../live/journal/recorder.ts';
+import { readStepStatuses, type StepStatus } from '../live/journal/step-history.ts';
+import type { LiveEnd, LiveRun } from '../live/live-run.ts';
+import { wrapText } from '../live/wrap-text.ts';
+import { nameOf, type StepPlace } from '../screens/step-place.ts';
+import type { GuideSession } from './session.ts';
+
+export interface GuideEnd {
+  readonly plan: Plan;
+  readonly session: GuideSession;
+  readonly report: RunbookReport;
+  readonly live: LiveRun;
+  /** The page's text after its last step, or about handing over. */
+  readonly epilogue: readonly string[];
+  /** The lines about the changes in effect. */
+  readonly aftermath: readonly string[];
+}
+
+/** Says for the journal how the run has ended. */
+export function describeEnd(
+  { io }: GuideRequest,
+  { session, report, live }: Pick<GuideEnd, 'session' | 'report' | 'live'>,
+): LiveEnd {
+  const { early } = live.recorder;
+  const step = session.leftAt;
+  if (io.signal.aborted) return { how: 'interrupted', step, early };
+  if (step !== undefined) return { how: 'quit', step, early };
+  return { how: report.steps.some(isBrokenFixture) ? 'interrupted' : 'completed', early };
+}
+
+/** Resolves to the exit code. */
+export async function finishGuide(request: GuideRequest, end: GuideEnd): Promise<number> {
+  const { session, report, live, aftermath } = end;
+  const { early } = live.recorder;
+  const isGone = request.io.signal.aborted;
+  const broken = report.steps.find(isBrokenFixture);
+  if (session.leftAt !== undefined || isGone) {
+    const step = session.leftAt;
+    await tellAftermath(request.terminal, ['', describeQuit(request, step), ...aftermath]);
+    return exitCodes.interrupted;
+  }
+  if (broken !== undefined) {
+    await request.terminal.print(
+      'The fixture could not be brought up; no step of the page was run.\n',
+    );
+    return exitCodes.error;
+  }
+  const epilogue = end.epilogue.length === 0 ? [] : [...end.epilogue, ''];
+  const own = report.steps.filter(({ phase }) => !phase.startsWith('fixture-'));
+  const places = own.map(({ id, file, each }) => ({
+    step: id,
+    ...(file !== report.file && { page: file }),
+    ...(each && { each }),
+  }));
+  const results = resultsOf(places, live.journal, request.options.undo);
+  const leftOut = (report.leftOut ?? []).flatMap((each) =>
+    wrapText(`Left out: ${describeOmission(each)}`, request.terminal.columns),
+  );
+  const lines = [...epilogue, ...summary(results, request, early), ...leftOut];
+  await request.terminal.print(`${lines.join('\n')}\n`);
+  await tellAftermath(request.terminal, aftermath);
+  if (early) return early.kind === 'fail' ? exitCodes.fail : exitCodes.handOver;
+  const around = report.steps.filter((step) => !own.includes(step) && step.outcome !== 'pass');
+  const main = end.plan.phases.flatMap(({ kind, steps }) => (kind === 'steps' ? steps : []));
+  const hasRun = [...main, ...own.filter(({ phase }) => phase === 'steps')].some(({ id }) =>
+    hasVerdict(results, id),
+  );
+  const code = exitCodeOf([...results, ...around], hasRun);
+  return code === exitCodes.pass && session.hasRefused ? exitCodes.handOver : code;
+}
+
+/** Commands and links are indented, and stay on one line so that they can be copied. */
+export async function tellAftermath(terminal: Terminal, lines: readonly string[]): Promise<void> {
+  const wrapped = lines.flatMap((line) =>
+    line === '' || line.startsWith(' ') ? line : wrapText(line, terminal.columns),
+  );
+  if (wrapped.length > 0) await terminal.print(`${wrapped.join('\n')}\n`);
+}
+
+interface Result {
+  readonly id: string;
+  /** With its page and round. Default: `id`. */
+  readonly name?: string;
+  readonly outcome: Outcome;
+  readonly reason?: string | undefined;
+}
+
+/** From the whole journal, whichever process ran the step. An undo has only its own results. */
+function resultsOf(
+  places: readonly StepPlace[],
+  journal: JournalWriter,
+  isUndo = false,
+): readonly Result[] {
+  const { forward, undoing } = splitUndoRuns(journal);
+  const statuses = readStepStatuses(isUndo ? undoing : forward);
+  const known = [...statuses.values()].map(({ place }) => place);
+  const isRepeated = ({ step, page, each }: StepPlace): boolean =>
+    each === undefined && known.some((one) => one.step === step && one.page === page && one.each);
+  const all = [...places.filter((place) => !isRepeated(place)), ...known];
+  return [...new Map(all.map((place) => [nameOf(place), place.step]))].map(([name, id]) => {
+    const { outcome = 'skip', reason, excuse }: Partial<StepStatus> = statuses.get(name) ?? {};
+    if (outcome !== 'unknown') return { id, name, outcome, reason };
+    if (excuse !== undefined) return { id, name, outcome: 'skip' };
+    return { id, name, outcome: 'error', reason: 'It was started, but its result is unknown' };
+  });
+}
+
+function hasVerdict(results: readonly Result[], step: string): boolean {
+  return results.some(({ id, outcome }) => id === step && outcome !== 'skip');
+}
+
+function isBrokenFixture({ phase, outcome }: StepReport): boolean {
+  return phase === 'fixture-setup' && (outcome === 'fail' || outcome === 'error');
+}
+
+function describeQuit({ runbook, options }: GuideRequest, step: string | undefined): string {
+  const quit = `Quit ${step === undefined ? 'before the first step' : `at step \`${step}\``}.`;
+  if (options.fixture === true)
+    return `${quit} The fixture was removed, so the next practice run starts from the beginning.`;
+  const hasTeardown = runbook.sections.some(
+    ({ role, steps }) => role === 'teardown' && steps.length > 0,
+  );
+  return hasTeardown ? `${quit} Teardown has not run.` : quit;
+}
+
+function summary(
+  own: readonly Result[],
+  { terminal, options }: GuideRequest,
+  early?: EarlyEnd,
+): readonly string[] {
+  const of = (wanted: StepReport['outcome'], words: string): readonly string[] => {
+    const size = own.filter((step) => step.outcome === wanted).length;
+    return size === 0 ? [] : [`${size} ${words}`];
+  };
+  const parts = [
+    ...of('pass', 'passed'),
+    ...of('fail', 'failed'),
+    ...of('error', 'could not be judged'),
+    ...of('skip', 'skipped'),
+  ];
+  const bad = own
+    .filter((step) => step.outcome === 'fail' || step.outcome === 'error')
+    .map(({ id, name = id, outcome, reason = outcome }) => safeLine(`• ${name}: ${reason}`));
+  const steps = `${count(own.length, 'step')}, ${parts.join(', ')}.`;
+  const what = early?.kind === 'fail' ? 'The run ends' : 'Stop here and hand over. The run ends';
+  const lines =
+    early === undefined
+      ? [`End of the ${options.undo ? 'undo' : 'page'}: of ${steps}`, ...bad]
+      : [safeLine(`${what} at step \`${early.step}\`: ${early.reason}`), `Of ${steps}`, ...bad];
+  return lines.flatMap((line) => wrapText(line, terminal.columns));
+}
+
+/** Without a step that ran, the end is no success. */
+function exitCodeOf(results: readonly Result[], hasRun: boolean): number {
+  const outcome = worstOutcome(results.map((result) => result.outcome));
+  if (outcome === 'fail') return exitCodes.fail;
+  return outcome === 'error' || !hasRun ? exitCodes.error : exitCodes.pass;
+}

@@ -1,0 +1,208 @@
+// Runs `runbook guide` for one page, from the caller's options to the exit code.
+
+import pc from 'picocolors';
+import { Engine } from '../../engine/engine.ts';
+import type { Operator } from '../../engine/lead.ts';
+import { maskerOf } from '../../mask/plan-masker.ts';
+import { allSteps } from '../../model/outline.ts';
+import type { RunbookReport } from '../../model/report.ts';
+import type { Step } from '../../model/runbook.ts';
+import { resolveTarget } from '../../project/config/targets.ts';
+import { rejectUnusedApproval } from '../../project/runs/enforce-policy.ts';
+import { environmentOf } from '../../project/runs/prepare-runs.ts';
+import { type Io, wantsColor } from '../../system/io.ts';
+import type { Terminal } from '../../system/terminal.ts';
+import {
+  acceptDifferences,
+  askAboutDifferences,
+  refuseOtherValues,
+} from '../live/accept-resume.ts';
+import { openLibrary } from '../live/aftermath.ts';
+import type { GuideRequest } from '../live/guide-request.ts';
+import { describeCutOff, journalsOf } from '../live/journal/file.ts';
+import {
+  describeUndone,
+  type Found,
+  findJournal,
+  findJournalToUndo,
+  findLastRun,
+} from '../live/journal/find.ts';
+import { passesIn, usualDuration } from '../live/journal/usual-duration.ts';
+import { type LiveRun, listOwnSteps } from '../live/live-run.ts';
+import { type Opening, tellOpening } from '../live/opening.ts';
+import type { Asking } from '../live/questions.ts';
+import { consent, placeName, refuseOtherTarget } from '../live/start.ts';
+import { findStartingPoint } from '../live/starting-point.ts';
+import { takeOverIncident } from '../live/take-over.ts';
+import type { PageLibrary } from '../log/library.ts';
+import type { ScreenStyle } from '../screens/screens.ts';
+import { acceptEdits } from './accept-edits.ts';
+import { describeEnd, finishGuide, tellAftermath } from './finish.ts';
+import { GuideHolds } from './holds.ts';
+import { askForLostLists, planGuide } from './plan-guide.ts';
+import { Prose } from './prose.ts';
+import { GuideSession } from './session.ts';
+import type { SessionOptions } from './session-options.ts';
+
+/** Resolves to the exit code. Throws `LeftAtStart` if the user quits before the first step. */
+export async function guidePage(request: GuideRequest): Promise<number> {
+  const { opened, runbook, library, options, terminal, io } = request;
+  const { allow = [], confirm } = options;
+  const target = resolveTarget(options.target, opened.settings.config, allow);
+  if (target === undefined) {
+    rejectUnusedApproval({ allow, ...(confirm !== undefined && { confirm }) });
+  }
+  const look = lookOf(terminal, io);
+  const asking = { terminal, look: look() };
+  const place = placeName(request, target);
+  const pages = openLibrary(runbook, library);
+  const found = await openEarlierRun(request, { place, pages }, asking);
+  const whole = await planGuide(request, { target, found, asking });
+  const all = listOwnSteps(whole);
+  if (found !== undefined) {
+    const masker = maskerOf(whole, environmentOf(opened, io));
+    if (options.undo) refuseOtherValues(found, whole);
+    await acceptEdits(found, { plan: whole, steps: all }, asking);
+    await acceptDifferences(found, { plan: whole, mask: (text) => masker.mask(text) }, asking);
+  }
+  const lists = await askForLostLists(whole, options, { found, asking });
+  const withLists = { ...whole, parameters: { ...whole.parameters, ...lists } };
+  const start = findStartingPoint(withLists, all, options, { found, pages, env: io.env });
+  const { plan } = start;
+  const isConfirmed =
+    target === undefined ||
+    (await consent(target, { plan, steps: listOwnSteps(plan), options, asking }));
+  let begun: { readonly live: LiveRun; readonly session: GuideSession } | undefined;
+  let aftermath: readonly string[] = [];
+  const prose = new Prose(request);
+  const person: Operator = {
+    kind: 'person',
+    place,
+    found,
+    async begin(live) {
+      for (const [name, value] of Object.entries(lists)) live.variables.set(name, value);
+      const opening = { ...start, place, live, found };
+      await tellOpening(request, opening, look());
+      const holds = new GuideHolds(pages, plan, live.journal);
+      const session = openSession(request, opening, { look, prose, isConfirmed, holds });
+      begun = { live, session };
+      return {
+        emit: session.onEvent,
+        decide: session.lead,
+        resume: start.resumed,
+        earlierChanges: start.changes,
+        conclude: (report) => describeEnd(request, { session, report, live }),
+      };
+    },
+    onEnd(lines) {
+      aftermath = lines;
+    },
+  };
+  await using engine = new Engine({ opened, plans: [plan], options, io });
+  const { report } = await engine.run(plan, person).catch(async (error: unknown) => {
+    await tellAftermath(terminal, aftermath);
+    throw error;
+  });
+  if (begun === undefined) throw new Error('The run has ended before it began');
+  const epilogue = findEpilogue(request, { report, live: begun.live, prose }, look());
+  return await finishGuide(request, { ...begun, plan, report, epilogue, aftermath });
+}
+
+/** Undefined if the run needs no earlier journal. */
+async function openEarlierRun(
+  request: GuideRequest,
+  { place, pages }: { readonly place: string; readonly pages: PageLibrary },
+  asking: Asking,
+): Promise<Found | undefined> {
+  const { runbook, options, io } = request;
+  const isRollback = options.rollback === true;
+  const wanted = { named: options.journal, isRollback, place, pages, values: options.param ?? {} };
+  if (!options.resume && !options.undo) {
+    const last = isRollback ? findLastRun(runbook, wanted, io.cwd) : undefined;
+    if (last !== undefined) await askAboutDifferences(last.path, describeUndone(last), asking);
+    return undefined;
+  }
+  const named = takeOverIncident(request, pages, place) ?? wanted.named;
+  const find = options.undo ? findJournalToUndo : findJournal;
+  const found = find(runbook, { ...wanted, named }, io.cwd);
+  refuseOtherTarget(found, place);
+  if (found.isCutOff) await asking.terminal.print(`${describeCutOff(found.path)}\n`);
+  return found;
+}
+
+function openSession(
+  request: GuideRequest,
+  { plan, live, startAt, found, resumed }: Opening,
+  {
+    look,
+    prose,
+    isConfirmed,
+    holds,
+  }: Pick<SessionOptions, 'look' | 'prose' | 'isConfirmed' | 'holds'>,
+): GuideSession {
+  const { runbook, options, terminal, io } = request;
+  const { steps, recorder, briefer, approvals, variables } = live;
+  return new GuideSession({
+    runbook,
+    steps,
+    terminal,
+    recorder,
+    briefer,
+    approvals,
+    holds,
+    variables,
+    look,
+    prose,
+    ...(plan.target !== undefined && { target: plan.target.name }),
+    isConfirmed,
+    plan,
+    resumed,
+    usualMs: usualOf(request),
+    ...(startAt !== undefined && { startAt }),
+    isRollback: takesBack(request),
+    asksAbove: found === undefined,
+    yesReadOnly: options.yesReadOnly === true,
+    isLive: io.env['TERM'] !== 'dumb',
+    signal: io.signal,
+  });
+}
+
+function takesBack({ options }: GuideRequest): boolean {
+  return options.rollback === true || options.undo === true;
+}
+
+/** Returns the page's text after its last step, or about handing over. */
+function findEpilogue(
+  request: GuideRequest,
+  {
+    report,
+    live,
+    prose,
+  }: { readonly report: RunbookReport; readonly live: LiveRun; readonly prose: Prose },
+  look: ScreenStyle,
+): readonly string[] {
+  if (report.handOver) return whatToDo(report, prose, look);
+  if (takesBack(request) || live.recorder.early !== undefined) return [];
+  return prose.around(request.runbook.file, live.steps, look).atTheEnd;
+}
+
+/** The text that the row which said `Stop` links to. */
+function whatToDo({ handOver }: RunbookReport, prose: Prose, look: ScreenStyle): readonly string[] {
+  const { file = '', step, reason } = handOver ?? {};
+  const rows = allSteps(prose.page(file)).find(({ id }) => id === step)?.decision?.rows ?? [];
+  return prose.escalation(
+    file,
+    rows.find(({ title }) => title === reason || reason?.endsWith(`: ${title}`)),
+    look,
+  );
+}
+
+function lookOf(terminal: Terminal, io: Io): () => ScreenStyle {
+  const colors = pc.createColors(wantsColor(io.stdout, io.env));
+  return () => ({ colors, width: Math.max(40, terminal.columns) });
+}
+
+function usualOf({ runbook, io }: GuideRequest): (step: Step) => number | undefined {
+  const passes = passesIn(journalsOf(runbook.file, io.cwd));
+  return ({ id }) => usualDuration(passes.get(id) ?? []);
+}

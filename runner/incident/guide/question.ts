@@ -1,0 +1,56 @@
+// Asks the operator a page's question, and takes the answer.
+
+import type { Reply } from '../../model/question.ts';
+import { safeLines } from '../../results/report/safe-lines.ts';
+import type { StepTurn } from '../../run/step-controller.ts';
+import type { Brief } from '../live/briefer.ts';
+import { createForm } from '../live/question-form.ts';
+import { fillIn } from '../screens/briefing.ts';
+import { fillChoice, listChoiceLines } from '../screens/question.ts';
+import type { Choice } from '../screens/screens.ts';
+import type { Gate } from './dialogue.ts';
+import { Prompts } from './prompts.ts';
+import type { SessionOptions } from './session-options.ts';
+
+export type Answered =
+  Extract<Gate, { kind: 'skip' | 'quit' }> | { readonly kind: 'run'; readonly reply?: Reply };
+
+export async function askQuestion(
+  turn: StepTurn,
+  { values }: Brief,
+  options: SessionOptions,
+): Promise<Answered> {
+  const { plan, variables, terminal } = options;
+  const prompts = new Prompts(options);
+  const say = (line: string) => terminal.print(`${line}\n`);
+  const { choices, refuse, read } = await createForm(turn, plan, variables);
+  const text = safeLines(fillIn(turn.step.code, values)).map((line) => `    ${line}`);
+  const list = listChoiceLines(choices);
+  await say([...text, '', ...list, ...(list.length > 0 ? [''] : [])].join('\n'));
+  const keys: readonly Choice[] = [
+    ...choices.map((_, index) => ({ key: `${index + 1}`, what: 'answer' })),
+    { key: 's', what: 'skip' },
+    { key: 'q', what: 'quit' },
+  ];
+  const form = {
+    ask: (prompt: string, isHidden: boolean) => prompts.ask(prompt, isHidden),
+    say,
+    refuse,
+  };
+  const take = async (key: string): Promise<Answered | undefined> => {
+    if (key === 's') {
+      const reason = await prompts.reason();
+      return reason === undefined ? undefined : { kind: 'skip', reason };
+    }
+    const filled = await fillChoice(choices, Number(key) - 1, form);
+    const reply = filled && read(filled);
+    return typeof reply === 'object' ? { kind: 'run', reply } : undefined;
+  };
+  return await prompts.untilLeaving<Answered>({ kind: 'quit' }, async () => {
+    // A question that only takes values asks for them at once.
+    const isOnlyValues = choices.length === 1 && choices[0]?.fields.length;
+    let answered = isOnlyValues ? await take('1') : undefined;
+    while (answered === undefined) answered = await take(await prompts.choose(keys));
+    return answered;
+  });
+}
