@@ -36,7 +36,7 @@ x-node: &node
 
 # The exporter of a host, in the network of its node: Prometheus expects it at the same name.
 x-host: &host
-  image: prom/node-exporter:v1.9.1
+  image: prom/node-exporter:v1.13.1
 
 services:
   node-1:
@@ -96,13 +96,13 @@ services:
     depends_on: [node-3]
 
   blackbox-exporter:
-    image: prom/blackbox-exporter:v0.26.0
+    image: prom/blackbox-exporter:v0.30.0
     command: [--config.file=/etc/blackbox/blackbox.yml]
     volumes:
       - ./blackbox:/etc/blackbox:ro
 
   prometheus:
-    image: prom/prometheus:v3.5.0
+    image: prom/prometheus:v3.17.0
     command:
       - --config.file=/etc/prometheus/prometheus.yml
       - --storage.tsdb.path=/prometheus
@@ -116,7 +116,7 @@ services:
       - prometheus:/prometheus
 
   alertmanager:
-    image: prom/alertmanager:v0.28.1
+    image: prom/alertmanager:v0.35.1
     command:
       - --config.file=/etc/alertmanager/alertmanager.yml
       - --storage.path=/alertmanager
@@ -126,21 +126,21 @@ services:
       - ./compose/alertmanager.yml:/etc/alertmanager/alertmanager.yml:ro
 
   loki:
-    image: grafana/loki:3.5.0
+    image: grafana/loki:3.7.11
     command: [-config.file=/etc/loki/loki.yml]
     volumes:
       - ./loki:/etc/loki:ro
       - loki:/loki
 
   log-shipper:
-    image: grafana/alloy:v1.9.0
+    image: grafana/alloy:v1.23.0
     command: [run, --storage.path=/var/lib/alloy/data, /etc/alloy/files.alloy]
     volumes:
       - ./compose/files.alloy:/etc/alloy/files.alloy:ro
       - nodes:/var/lib/engram:ro
 
   grafana:
-    image: grafana/grafana:12.1.0
+    image: grafana/grafana:13.3.1
     environment:
       # Whoever can open a port of this machine may look and edit.
       GF_AUTH_ANONYMOUS_ENABLED: "true"

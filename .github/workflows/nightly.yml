@@ -13,7 +13,7 @@ jobs:
     # A plain container: both commands must work without privileges.
     container: { image: "node:26-trixie" }
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       # The workspace belongs to another user than the container's: https://github.com/actions/runner/issues/2033
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       # First, because it must work without what the tests install.
@@ -61,7 +61,7 @@ jobs:
     container: { image: "node:26-bookworm", options: --privileged --init, volumes: [/tmp] }
     steps:
       # The site reads renamed pages from the history.
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with: { fetch-depth: 0 }
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       # For the programs of Kubernetes and Compose.
@@ -75,7 +75,7 @@ jobs:
       # On the step, because a job that reaches its limit counts as cancelled, not as failed.
       - run: npm run test:full -- --strict --seed new ${{ matrix.choice }}
         timeout-minutes: 90
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           { name: "logs-${{ strategy.job-index }}", path: .cache/test, include-hidden-files: true }
@@ -83,7 +83,7 @@ jobs:
     runs-on: ubuntu-latest
     container: { image: "node:26-bookworm" }
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - run: sh scripts/set-up.sh start && npm pack
       - name: Fail on an advisory for a package inside the bundles
         run: >

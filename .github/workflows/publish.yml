@@ -21,7 +21,7 @@ jobs:
     outputs:
       commit: ${{ steps.find.outputs.commit }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with: { fetch-depth: 0 }
       - id: find
         name: Find the last commit that has passed
@@ -58,7 +58,7 @@ jobs:
     steps:
       - id: pages
         uses: actions/configure-pages@v6
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with: { name: site, path: dist }
       - name: Refuse a site that was built for another path
         env:

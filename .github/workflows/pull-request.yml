@@ -13,7 +13,7 @@ jobs:
     # GitHub mounts the home, which has the image, by itself.
     container: { image: "node:26-bookworm", options: --privileged --init, volumes: [/tmp] }
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       # The workspace belongs to another user than the container's: https://github.com/actions/runner/issues/2033
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       # The set-up gets psql 14 and 18 from conda-forge.

@@ -11,7 +11,7 @@ jobs:
     # The same container as for a pull request, because test clusters need Debian and privileges.
     container: { image: "node:26-bookworm", options: --privileged --init, volumes: [/tmp] }
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - name: Refuse a package.json that is not ready
         run: |
@@ -32,7 +32,7 @@ jobs:
       - name: Name this repository in the packages
         run: npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
       - run: npm pack && npm run bundle && npm pack ./dist/runner
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with: { name: packages, path: "*.tgz", if-no-files-found: error }
   # Without `since`, every scenario runs.
   verify:
@@ -47,9 +47,9 @@ jobs:
     environment: release
     timeout-minutes: 10
     steps:
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with: { node-version: 26 }
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with: { name: packages }
       # A file that npm already has is skipped, so this job can be repeated.
       - name: Publish the packages

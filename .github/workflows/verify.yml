@@ -29,11 +29,11 @@ jobs:
       SHARD: ${{ matrix.shard }}
       SHARDS: ${{ strategy.job-total }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with: { fetch-depth: 0 }
       # The workspace belongs to another user than the container's: https://github.com/actions/runner/issues/2033
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/cache/restore@v5
+      - uses: actions/cache/restore@v6
         with:
           path: .runbook/record
           key: record-${{ github.run_id }}-${{ github.run_attempt }}
@@ -43,7 +43,7 @@ jobs:
           if [ -n "$SINCE" ]; then set -- --changed "$SINCE" --sample 8m; else set -- --fresh; fi
           npm run verify -- --strict "$@" --shard "$SHARD/$SHARDS" --retry 1 --reporter github --report "parts/part-$SHARD.json"
         timeout-minutes: 45
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}
         with:
           name: part-${{ matrix.shard }}
@@ -59,12 +59,12 @@ jobs:
       built: ${{ steps.build.outcome == 'success' }}
     steps:
       # Pages show the date of their last commit.
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with: { fetch-depth: 0 }
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with: { pattern: part-*, path: .runbook, merge-multiple: true }
-      - uses: actions/cache/restore@v5
+      - uses: actions/cache/restore@v6
         with:
           path: .runbook/record
           key: record-${{ github.run_id }}-${{ github.run_attempt }}
@@ -72,7 +72,7 @@ jobs:
       # It also adds the runs to the record, which the site shows.
       - run: npm run -s runbook -- merge .runbook/part-*.json --report .runbook/report.json --reporter brief --reporter markdown:.runbook/summary.md
       # Also after a failure, or the next run would take an older pass for the latest result.
-      - uses: actions/cache/save@v5
+      - uses: actions/cache/save@v6
         if: ${{ !cancelled() && hashFiles('.runbook/report.json') != '' }}
         with:
           path: .runbook/record
@@ -83,6 +83,6 @@ jobs:
       - id: build
         if: ${{ !cancelled() && hashFiles('.runbook/report.json') != '' }}
         run: npm run build
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() && steps.build.outcome == 'success' }}
         with: { name: site, path: dist, overwrite: true }

@@ -109,7 +109,7 @@ const publishJob = `
 const restoreImage = (lockFile: string) => `      - id: week
         run: date +week=%G-%V >>"$GITHUB_OUTPUT"
       # The machines' image is built once a week, and when a lab file changes.
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: ~/lab-layers.tar
           key: lab-\${{ steps.week.outputs.week }}-\${{ hashFiles('${lockFile}', '**/_fixtures/*.yml') }}
@@ -117,14 +117,14 @@ const restoreImage = (lockFile: string) => `      - id: week
 // biome-ignore lint/suspicious/noTemplateCurlyInString: these are expressions of GitHub
 const resultsKey = 'runbook-${{ github.run_id }}-${{ github.run_attempt }}';
 export const restoreResults = `      # Keeps the results of earlier runs and drills.
-      - uses: actions/cache/restore@v5
+      - uses: actions/cache/restore@v6
         with:
           path: .runbook
           key: ${resultsKey}
           restore-keys: runbook-
 `;
 export const saveResults = `      # Also after a failure, or the next run would publish an older result as the latest.
-      - uses: actions/cache/save@v5
+      - uses: actions/cache/save@v6
         if: \${{ !cancelled() }}
         with:
           path: .runbook
@@ -189,10 +189,10 @@ jobs:
     hasSite &&
       `    outputs:\n      site: \${{ steps.site.outputs.artifact_id && format('site-{0}', github.run_attempt) }}\n`,
     `    steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         # The whole history: a site reads the dates and earlier addresses of its pages from it.
         with: { fetch-depth: 0 }
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with: { node-version: 26 }
 ${restoreResults}`,
     run(packages.install),
