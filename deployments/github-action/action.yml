@@ -11,6 +11,8 @@ outputs:
 runs:
   using: composite
   steps:
+    - uses: actions/setup-node@v7
+      with: { node-version: 26, package-manager-cache: false }
     - name: Install the runner
       shell: bash
       run: sh "$GITHUB_ACTION_PATH/../../scripts/setup/install-packages.sh"

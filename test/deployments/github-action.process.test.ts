@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import manifest from '../../package.json' with { type: 'json' };
 import { page } from '../runner/cli/run-cli.ts';
 import { scratchFolder } from '../support/scratch.ts';
 
@@ -11,16 +12,18 @@ const folder = resolve(import.meta.dirname, '../../deployments/github-action');
 
 interface Action {
   readonly runs: {
-    readonly steps: readonly { readonly run: string; readonly env?: Record<string, string> }[];
+    readonly steps: readonly { readonly run?: string; readonly env?: Record<string, string> }[];
   };
 }
 
+const { runs } = parse(await readFile(join(folder, 'action.yml'), 'utf8')) as Action;
+
 async function runAction(cwd: string, input: string) {
-  const { runs } = parse(await readFile(join(folder, 'action.yml'), 'utf8')) as Action;
   const output = join(cwd, 'output');
   const summary = join(cwd, 'summary');
   let last: { readonly exitCode?: number | undefined; readonly stdout: string } = { stdout: '' };
   for (const { run, env = {} } of runs.steps) {
+    if (run === undefined) continue;
     const given = Object.entries(env).map(([name, value]) => [
       name,
       value.replace(/\$\{\{ inputs\.arguments \}\}/, () => input),
@@ -46,6 +49,13 @@ async function runAction(cwd: string, input: string) {
     summary: await readFile(summary, 'utf8'),
   };
 }
+
+test('the action first installs the Node that the runner needs', () => {
+  expect(runs.steps[0]).toMatchObject({
+    uses: expect.stringMatching(/^actions\/setup-node@/),
+    with: { 'node-version': Number(manifest.engines.node.replace('>=', '')) },
+  });
+});
 
 test('the action annotates the line that is no longer true, and passes on the report', async () => {
   const steps = '## Steps\n\n```bash name=greet\necho "$WHOM"\n```\n\n```text expect\nyou\n```\n';

@@ -10,6 +10,9 @@ export interface PackageCommands {
   readonly add: string;
 }
 
+/** Runs the release of pnpm or Yarn that the project names. Node does not include Corepack, so npx fetches it. */
+const corepack = 'npx --yes corepack@0.36.0';
+
 const known = {
   npm: {
     lockFile: 'package-lock.json',
@@ -18,12 +21,12 @@ const known = {
   },
   pnpm: {
     lockFile: 'pnpm-lock.yaml',
-    install: 'corepack pnpm install --frozen-lockfile',
+    install: `${corepack} pnpm install --frozen-lockfile`,
     add: 'pnpm add --save-dev --save-exact',
   },
   yarn: {
     lockFile: 'yarn.lock',
-    install: 'corepack yarn install --frozen-lockfile',
+    install: `${corepack} yarn install --frozen-lockfile`,
     add: 'yarn add --dev --exact',
   },
 } as const satisfies Record<string, PackageCommands>;
@@ -40,6 +43,6 @@ export function findPackageCommands(cwd: string): PackageCommands {
     found === known.yarn && (Number(major) > 1 || /^__metadata:/m.test(read(found.lockFile)));
   // The later steps look for programs in `node_modules`.
   return isModernYarn
-    ? { ...found, install: 'YARN_NODE_LINKER=node-modules corepack yarn install --immutable' }
+    ? { ...found, install: `YARN_NODE_LINKER=node-modules ${corepack} yarn install --immutable` }
     : found;
 }

@@ -20,8 +20,8 @@ test.for([
 
 test.for([
   ['package-lock.json', 'npm ci'],
-  ['pnpm-lock.yaml', 'corepack pnpm install --frozen-lockfile'],
-  ['yarn.lock', 'corepack yarn install --frozen-lockfile'],
+  ['pnpm-lock.yaml', 'npx --yes corepack@0.36.0 pnpm install --frozen-lockfile'],
+  ['yarn.lock', 'npx --yes corepack@0.36.0 yarn install --frozen-lockfile'],
 ] as const)("beside %s, the receiver's image runs `%s`", async ([file, install]) => {
   const cwd = await scratchFolder({ [file]: '' });
   await runCli(cwd, ['init', '--kubernetes']);
