@@ -40,12 +40,22 @@ function readBody(text: string): Executed {
 }
 
 function parseExpressions(tree: unknown): readonly Node[] {
-  return listEntries(tree).flatMap(([key, value]) => {
-    if (key !== 'PLpgSQL_expr') return [];
-    const { query, parseMode = 0 } = value as Expression;
+  return listEntries(tree).flatMap(([, value]) => {
+    if (!isExpression(value)) return [];
+    const { query, parseMode = 0 } = value;
     const parsed = parseSql(parseMode === 0 ? query : `SELECT ${query.replace(':=', ' =')}`);
     return typeof parsed === 'string' ? [] : parsed;
   });
+}
+
+/** Recognizes an expression by its text, because the tree does not name that type. */
+function isExpression(value: unknown): value is Expression {
+  return (
+    typeof value === 'object' &&
+    value !== null &&
+    'query' in value &&
+    typeof value.query === 'string'
+  );
 }
 
 function listStrings(tree: unknown): readonly string[] {
