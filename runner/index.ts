@@ -42,6 +42,7 @@ export type {
   Step,
   StepRisk,
 } from './model/runbook.ts';
+export { runReportSchema } from './model/schemas/report.ts';
 export { joinStreams } from './model/screen-text.ts';
 export {
   addLocale,
@@ -102,7 +103,6 @@ export { formatRecord, parseRecord } from './results/record/record-file.ts';
 export { removeOutput, summarizeRuns } from './results/record/summarize.ts';
 export { type CheckDocument, checkDocumentSchema } from './results/report/check-schema.ts';
 export { formatDiagnostic } from './results/report/code-frame.ts';
-export { runReportSchema } from './results/report/report-schema.ts';
 export { storedReportSchema } from './results/report/stored-report.ts';
 export { type VacuityDocument, vacuityDocumentSchema } from './results/report/vacuity-schema.ts';
 export { findCommit } from './system/git-commit.ts';

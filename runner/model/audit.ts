@@ -1,4 +1,6 @@
 // What an audit watches, and how pages and tests name it.
+import type { Inferred } from './schemas/inferred.ts';
+import type { auditedChangeSchema } from './schemas/judgments.ts';
 
 /** The `audit:` key of a fixture. */
 export interface AuditFacts {
@@ -15,14 +17,7 @@ export interface AuditFacts {
 }
 
 /** What a step has done to one file, unit or setting. */
-export interface AuditedChange {
-  readonly host: string;
-  readonly object: string;
-  /** `reversal`: of the Cause, or of an earlier step. */
-  readonly kind: 'reversal' | 'own' | 'declared' | 'harm';
-  /** Shortened. Lines begin with `+ ` or `- `. */
-  readonly diff: readonly string[];
-}
+export type AuditedChange = Inferred<typeof auditedChangeSchema>;
 
 /** What `--prove` can add to a scenario. */
 export const proofs = ['undo', 'reboot', 'again', 'zsh'] as const;

@@ -1,4 +1,6 @@
 // The first screen of an incident: what a scenario expects of it, and what a run has found.
+import type { Inferred } from './schemas/inferred.ts';
+import type { screenVerdictSchema } from './schemas/judgments.ts';
 
 /** The `firstScreen:` key of a scenario. `all-clear` means that nothing is wrong when the page begins. */
 export type ExpectedScreen = 'all-clear' | ExpectedCause;
@@ -19,12 +21,7 @@ export interface ScreenPatterns {
 }
 
 /** How well the first command of a page has served its reader. */
-export interface ScreenVerdict {
-  /** Absent if nothing was wrong, so that there was no cause to show. */
-  readonly showsCause?: boolean;
-  readonly linksWrongFix: boolean;
-  readonly isFalseAllClear: boolean;
-}
+export type ScreenVerdict = Inferred<typeof screenVerdictSchema>;
 
 export interface ScreenCounts {
   /** The incidents that had a cause. */

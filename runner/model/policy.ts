@@ -1,22 +1,13 @@
 // A policy says which classes of steps may run on a target.
+import type { Inferred } from './schemas/inferred.ts';
+import type { decisionSchema, policySchema } from './schemas/policy.ts';
 import type { StepClass } from './step-class.ts';
 
 /** What happens to steps of a risk class: they run, run after a confirmation, or the whole run is refused. */
-export type PolicyDecision = 'run' | 'confirm' | 'refuse';
+export type PolicyDecision = Inferred<typeof decisionSchema>;
 
 /** A class that is left out is asked about, or refused if the class before it is. */
-export interface PolicyConfig {
-  /** Steps without `risk=` in which no change is recognised. Default: `confirm`. */
-  readonly unclassed?: PolicyDecision;
-  /** Steps that change the target. Default: `confirm`, or `refuse` if `unclassed` is. */
-  readonly mutating?: PolicyDecision;
-  /** Steps that destroy something on the target. Never freer than `mutating`. Default: `confirm`. */
-  readonly destructive?: PolicyDecision;
-  /** A colleague must approve each step of this class, and each of a more dangerous one. Default: only those that say so. */
-  readonly secondPerson?: 'mutating' | 'destructive';
-  /** Whether an operator who reaches no second person may go on with a reason. Default true. */
-  readonly breakGlass?: boolean;
-}
+export type PolicyConfig = Inferred<typeof policySchema>;
 
 /** A policy as the config writes it. */
 export type StatedPolicy = 'open' | 'production' | PolicyConfig;

@@ -1,5 +1,6 @@
 // Compares the end of a scenario with the one that is on record, so that a page cannot get worse unnoticed.
-import { type RunbookReport, type RunEnd, runEnds } from './report.ts';
+import type { RunbookReport, RunEnd } from './report.ts';
+import { runEnds } from './verdict.ts';
 
 /** The end that a scenario has reached before, and on which hosts. */
 export interface RecordedEnd {

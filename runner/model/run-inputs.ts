@@ -1,7 +1,5 @@
 // What a test run has depended on besides the steps of its pages. Each value is a digest.
 
-type Digests = Readonly<Record<string, string>>;
-
 /** The inputs that are the same for everybody who has the project. */
 export const projectInputs = [
   /** The version of the runner. */
@@ -18,15 +16,6 @@ export const projectInputs = [
 ] as const;
 
 export type ProjectInput = (typeof projectInputs)[number];
-
-export interface RunInputs {
-  /** An input that is absent is not known, as in a run of release 0.3.0. */
-  readonly project: { readonly [Name in ProjectInput]?: string | undefined };
-  /** The files of each command in `inputs.commands` that the run has called. */
-  readonly commands: Digests;
-  /** What the caller has set: parameters by name, variables as `$NAME`, `--seed` and `--alert`. */
-  readonly given: Digests;
-}
 
 /** Stands for the digest of a secret, which would let a reader of the record test guesses of it. */
 export const secretInput = 'secret';

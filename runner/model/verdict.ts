@@ -1,5 +1,5 @@
-import type { Expectation } from './expectation.ts';
-import type { SourceSpan } from './source.ts';
+import type { Inferred } from './schemas/inferred.ts';
+import type { diffLineSchema, mismatchSchema } from './schemas/judgments.ts';
 
 /** Precedence: `fail`, `error`, `skip`, `pass`. */
 export type Outcome = 'pass' | 'fail' | 'error' | 'skip';
@@ -12,21 +12,14 @@ export function worstOutcome(outcomes: readonly Outcome[]): Outcome {
   return outcomes.reduce((worst, next) => (rank[next] > rank[worst] ? next : worst));
 }
 
+/** How a page has dealt with the trouble of a scenario. `harm` outranks the others. */
+export const runEnds = ['fixed', 'mitigated', 'handed-over', 'missed', 'harm'] as const;
+
 /** One line of a difference between expected and observed. */
-export interface DiffLine {
-  readonly kind: 'same' | 'missing' | 'unexpected' | 'note';
-  readonly text: string;
-}
+export type DiffLine = Inferred<typeof diffLineSchema>;
 
 /** An expectation that did not hold. */
-export interface Mismatch {
-  readonly expectation: Expectation['kind'] | 'decision';
-  /** Position of the expectation on the page. */
-  readonly span: SourceSpan;
-  /** One complete sentence: *Unexpected X, expected Y*. */
-  readonly message: string;
-  readonly diff: readonly DiffLine[];
-}
+export type Mismatch = Inferred<typeof mismatchSchema>;
 
 /** Result of judging one observation. */
 export interface Verdict {

@@ -4,6 +4,7 @@ import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { writeNotices } from './notices.ts';
+import { writePlainTypes } from './plain-types.ts';
 import { bundlePlugin } from './plugin.ts';
 import { bundleLibrary } from './program.ts';
 import { type Build, bundlePrograms } from './programs.ts';
@@ -28,4 +29,5 @@ async function writeTypes(root: string, target: string): Promise<void> {
     [compiler, '--project', 'scripts/bundle/types.json', '--outDir', target],
     { cwd: root },
   );
+  await writePlainTypes(root, target);
 }

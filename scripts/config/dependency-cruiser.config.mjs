@@ -281,8 +281,16 @@ export default {
       comment:
         'runner/model/ holds types and total functions. Move what needs a library into the phase that uses it.',
       severity: 'error',
-      from: { path: '^runner/model/' },
+      from: { path: '^runner/model/', pathNot: '^runner/model/schemas/' },
       to: { pathNot: '^runner/model/' },
+    },
+    {
+      name: 'runner-model-loads-no-schema',
+      comment:
+        'Browsers and every start of `runbook` load runner/model/, and must not wait for zod. Use `import type` for runner/model/schemas/.',
+      severity: 'error',
+      from: { path: '^runner/model/', pathNot: '^runner/model/schemas/' },
+      to: { path: '^runner/model/schemas/', dependencyTypesNot: ['type-only'] },
     },
     ...parts.map((part) => ({
       name: `cluster-part-${part}-stands-alone`,

@@ -37,6 +37,7 @@ async function plant(files: Readonly<Record<string, string>>): Promise<string> {
   const folder = await scratchFolder({
     'runner/index.ts': `export * from './model/step.ts';\n`,
     'runner/model/step.ts': 'export const step = 1;\n',
+    'runner/model/schemas/step.ts': 'export const schema = 1;\n',
     'runner/judge/judge.ts': `import { step } from '../model/step.ts';\nexport const judge = step;\n`,
     'runner/shell/session.ts': 'export const session = 1;\n',
     'runner/cli/main.ts': 'export const main = 1;\n',
@@ -91,6 +92,7 @@ const violations: readonly (readonly [rule: string, folder: string, text: string
   ['runner-phase-judge-stands-alone', 'runner/judge', importing('../shell/session.ts')],
   ['runner-replay-runs-in-a-browser', 'runner/incident/log', importing('../../shell/session.ts')],
   ['runner-model-imports-nothing', 'runner/model', importing('node:fs')],
+  ['runner-model-loads-no-schema', 'runner/model', importing('./schemas/step.ts')],
   ['cluster-part-swim-stands-alone', 'cluster/swim', importing('../start.ts')],
   ['cluster-rpc-knows-no-node', 'cluster/rpc', importing('../node/groups.ts')],
   ['cluster-node-knows-no-http', 'cluster/node', importing('../http/server.ts')],

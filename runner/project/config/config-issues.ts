@@ -3,50 +3,7 @@
 import type { z } from 'zod';
 import { closestWord } from '../../model/closest-word.ts';
 import { oneOf } from '../../model/one-of.ts';
-import type { RunbookConfig } from './runbook-config.ts';
-
-const topLevel: Readonly<Record<keyof RunbookConfig, true>> = {
-  path: true,
-  env: true,
-  passEnv: true,
-  clients: true,
-  folder: true,
-  local: true,
-  template: true,
-  requiredKeys: true,
-  reviewIntervalDays: true,
-  secrets: true,
-  alerts: true,
-  docs: true,
-  site: true,
-  drill: true,
-  rules: true,
-  maxChangeLines: true,
-  reuse: true,
-  inputs: true,
-  usage: true,
-  pages: true,
-  record: true,
-  recordOutput: true,
-  whatChanged: true,
-  chat: true,
-  defaultTarget: true,
-  targets: true,
-};
-
-/** Valid keys by path; `*` matches any name. */
-const knownKeys: Readonly<Record<string, readonly string[]>> = {
-  '': Object.keys(topLevel),
-  'template.*': ['title', 'contains', 'unless'],
-  inputs: ['files', 'env', 'commands'],
-  drill: ['within', 'pager', 'checks', 'endsWithin', 'heartbeats', 'alone', 'diagnosed'],
-  'drill.pager': ['receiver', 'within'],
-  site: ['folder', 'routes', 'examples'],
-  alerts: ['rules', 'folder', 'url', 'generator', 'without', 'linkPrefix', 'linksGetLabels'],
-  chat: ['webhook', 'format'],
-  'targets.*': ['shell', 'lock', 'clients', 'env', 'secrets', 'policy', 'labels'],
-  'targets.*.policy': ['unclassed', 'mutating', 'destructive'],
-};
+import { runbookConfigSchema } from './config-schema.ts';
 
 /** One line per issue. */
 export function describeIssues(issues: readonly z.core.$ZodIssue[], file: string): string {
@@ -64,7 +21,7 @@ function describe(issue: z.core.$ZodIssue): readonly Sentence[] {
   const path = issue.path.map(String);
   if (issue.code === 'unrecognized_keys') {
     return issue.keys.map((key) => {
-      const known = knownKeys[pattern(path)] ?? [];
+      const known = listKeys(runbookConfigSchema, path);
       const closest = closestWord(key, known);
       const expected = closest === undefined ? oneOf(known) : `\`${closest}\``;
       return [`key \`${[...path, key].join('.')}\``, `expected ${expected}`];
@@ -89,6 +46,25 @@ function nearestBranch(
   return meant?.map((inner) => ({ ...inner, path: [...issue.path, ...inner.path] }));
 }
 
-function pattern(path: readonly string[]): string {
-  return path.map((part, index) => (index === 1 ? '*' : part)).join('.');
+/** Returns the keys that a schema allows in the object at a path. */
+function listKeys(schema: z.core.$ZodType, path: readonly string[]): readonly string[] {
+  const { def } = (schema as z.core.$ZodTypes)._zod;
+  const [key, ...rest] = path;
+  switch (def.type) {
+    case 'optional':
+      return listKeys(def.innerType, path);
+    case 'union':
+      return def.options.flatMap((option) => listKeys(option, path));
+    case 'array':
+      return listKeys(def.element, rest);
+    case 'record':
+      return listKeys(def.valueType, rest);
+    case 'object': {
+      if (key === undefined) return Object.keys(def.shape);
+      const value = def.shape[key];
+      return value === undefined ? [] : listKeys(value, rest);
+    }
+    default:
+      return [];
+  }
 }

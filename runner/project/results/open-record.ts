@@ -3,10 +3,11 @@
 import { join, relative } from 'node:path';
 import { isControl, type Plan } from '../../model/plan.ts';
 import type { RecordedEnd } from '../../model/recorded-end.ts';
+import type { RunInputs } from '../../model/report.ts';
 import { hasFinished, hasPassed, type RunbookReport } from '../../model/report.ts';
 import { routedSteps } from '../../model/route.ts';
-import type { RunInputs } from '../../model/run-inputs.ts';
 import { listAuditSteps } from '../../model/scenario.ts';
+import { runbookReportSchema } from '../../model/schemas/report.ts';
 import { digest } from '../../page/digests.ts';
 import {
   addLocalControl,
@@ -21,7 +22,6 @@ import { describeInputs, listDifferences, type Surroundings } from '../../result
 import { controlHolds, holds, type JudgedTest } from '../../results/record/judge.ts';
 import { mayCall } from '../../results/record/may-call.ts';
 import { summarizeRuns } from '../../results/record/summarize.ts';
-import { runbookReportSchema } from '../../results/report/report-schema.ts';
 import type { RunbookContext } from '../../run/context.ts';
 import { isReusable } from '../../run/reused-verdicts.ts';
 import { describeEnvironment } from '../../system/environment.ts';

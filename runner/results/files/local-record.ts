@@ -4,12 +4,13 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { controlKinds } from '../../model/plan.ts';
+import type { Inferred } from '../../model/schemas/inferred.ts';
+import { inputsSchema } from '../../model/schemas/trace.ts';
 import { digest } from '../../page/digests.ts';
 import { withFileLock } from '../../system/file-lock.ts';
 import { createOutputFolder, stateFolder, writeState } from '../../system/state-folder.ts';
 import { nameTest, recordedRunSchema } from '../record/format.ts';
 import { mergeRuns } from '../record/merge.ts';
-import { inputsSchema } from '../report/trace-schema.ts';
 
 /** Below the folder of the config. */
 export const localRecordFolder = join(stateFolder, 'record');
@@ -32,9 +33,9 @@ const fileSchema = z.object({
   controls: z.array(controlSchema).optional(),
 });
 
-export type LocalRun = z.infer<typeof localRunSchema>;
-type LocalControl = z.infer<typeof controlSchema>;
-type TestFile = z.infer<typeof fileSchema>;
+export type LocalRun = Inferred<typeof localRunSchema>;
+type LocalControl = Inferred<typeof controlSchema>;
+type TestFile = Inferred<typeof fileSchema>;
 
 /** `tests` are the names of those to read. Default: all. */
 export function readLocalRecord(root: string, tests?: readonly string[]): readonly LocalRun[] {

@@ -1,8 +1,9 @@
 // A recorded run: what the site and the judge need of a test run, small enough to commit.
 import * as z from 'zod';
 import { proofs } from '../../model/audit.ts';
-import { runEnds } from '../../model/report.ts';
-import { inputsSchema, traceSchema } from '../report/trace-schema.ts';
+import type { Inferred } from '../../model/schemas/inferred.ts';
+import { inputsSchema, traceSchema } from '../../model/schemas/trace.ts';
+import { runEnds } from '../../model/verdict.ts';
 
 export const outcomeSchema = z.enum(['pass', 'fail', 'error', 'skip']);
 
@@ -116,11 +117,11 @@ export const recordedCheckSchema = z.object({
   digest: z.string(),
 });
 
-export type RecordedCheck = z.infer<typeof recordedCheckSchema>;
-export type RecordedRun = z.infer<typeof recordedRunSchema>;
-export type RecordedStep = z.infer<typeof step>;
-export type PastResult = z.infer<typeof pastResult>;
-export type PageHistory = z.infer<typeof pageHistorySchema>;
+export type RecordedCheck = Inferred<typeof recordedCheckSchema>;
+export type RecordedRun = Inferred<typeof recordedRunSchema>;
+export type RecordedStep = Inferred<typeof step>;
+export type PastResult = Inferred<typeof pastResult>;
+export type PageHistory = Inferred<typeof pageHistorySchema>;
 
 /** What a committed file holds. */
 export interface StoredRecord {

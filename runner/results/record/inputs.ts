@@ -1,12 +1,8 @@
 // Describes what a test depends on besides the steps of its pages, and says which of that has changed. Pure.
 import { holdsSecret } from '../../mask/secrets.ts';
 import { defaultSeed, listTags, type Plan } from '../../model/plan.ts';
-import {
-  type ProjectInput,
-  projectInputs,
-  type RunInputs,
-  secretInput,
-} from '../../model/run-inputs.ts';
+import type { RunInputs } from '../../model/report.ts';
+import { type ProjectInput, projectInputs, secretInput } from '../../model/run-inputs.ts';
 import { tagsVariable } from '../../model/scenario.ts';
 import type { StaleReason } from '../../model/stale-reason.ts';
 import { digest, digestFixture, digestFrame, digestScenario } from '../../page/digests.ts';

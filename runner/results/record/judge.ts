@@ -1,8 +1,9 @@
 // The one answer to whether a test's recorded runs still hold. `judge`, `--changed`, `--reuse` and the site all ask
 // it, and what it cannot tell counts as not holding. Pure.
 import type { Plan } from '../../model/plan.ts';
+import type { RunInputs } from '../../model/report.ts';
 import { routedSteps } from '../../model/route.ts';
-import { type RunInputs, secretInput } from '../../model/run-inputs.ts';
+import { secretInput } from '../../model/run-inputs.ts';
 import { firstLine, type StaleReason } from '../../model/stale-reason.ts';
 import { digestChecks, digestUndo } from '../../page/digests.ts';
 import { type Locate, listEditedPages, listReachedPages, nameTestOf } from './edited-pages.ts';

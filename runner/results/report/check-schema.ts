@@ -1,22 +1,6 @@
 // The schema of the output of `runbook check --json`.
 import * as z from 'zod';
-import type { Diagnostic } from '../../model/diagnostic.ts';
-
-/** A finding with what a baseline needs to recognise it. */
-export interface CheckedDiagnostic extends Diagnostic {
-  readonly repositoryPath?: string;
-  readonly fingerprint?: string;
-}
-
-export interface CheckDocument {
-  /** Format version. */
-  readonly schema: 1;
-  /** Number of pages and fixtures read. */
-  readonly files: number;
-  readonly errors: number;
-  readonly warnings: number;
-  readonly diagnostics: readonly CheckedDiagnostic[];
-}
+import type { Inferred } from '../../model/schemas/inferred.ts';
 
 const counter = z.int().min(0);
 const place = z.int().min(1);
@@ -47,10 +31,14 @@ const diagnostic = z.object({
     .exactOptional(),
 });
 
-export const checkDocumentSchema: z.ZodType<CheckDocument> = z.object({
+export const checkDocumentSchema = z.object({
   schema: z.literal(1).describe('Increases when a field is removed or changes its meaning.'),
   files: counter.describe('Number of pages and fixtures that were read.'),
   errors: counter,
   warnings: counter,
   diagnostics: z.array(diagnostic).describe('Grouped by file, in page order.'),
 });
+
+/** A finding with what a baseline needs to recognize it. */
+export type CheckedDiagnostic = Inferred<typeof diagnostic>;
+export type CheckDocument = Inferred<typeof checkDocumentSchema>;

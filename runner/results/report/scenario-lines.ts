@@ -4,10 +4,10 @@ import { countScreens } from '../../model/first-screen.ts';
 import {
   type RunbookReport,
   type RunReport,
-  runEnds,
   type StepReport,
   waitsForPerson,
 } from '../../model/report.ts';
+import { runEnds } from '../../model/verdict.ts';
 import { count } from './format-time.ts';
 import { stepId } from './name.ts';
 import { safeLine } from './safe-lines.ts';

@@ -1,6 +1,6 @@
 // Reads a report that any release has stored, and returns it in today's shape.
 import * as z from 'zod';
-import { runReportSchema } from './report-schema.ts';
+import { runReportSchema } from '../../model/schemas/report.ts';
 
 const branchRun = z.looseObject({ file: z.string(), sha256: z.string(), branch: z.string() });
 const anyReport = z.looseObject({

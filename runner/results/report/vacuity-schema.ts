@@ -1,50 +1,6 @@
 // The schema of the output of `runbook vacuity --json`.
 import * as z from 'zod';
-import type { Expectation, OutputStream } from '../../model/expectation.ts';
-import type { SourceSpan } from '../../model/source.ts';
-import type { Outcome } from '../../model/verdict.ts';
-
-export interface VacuityAssertion {
-  readonly file: string;
-  readonly span: SourceSpan;
-  readonly step: string;
-  readonly kind: Expectation['kind'] | 'decision';
-  readonly stream?: OutputStream;
-  readonly source: string;
-  readonly result: 'can-fail' | 'vacuous' | 'not-examined';
-  readonly failsAgainst?: string;
-  readonly tried?: number;
-  readonly reason?: string;
-  readonly hint?: string;
-}
-
-export type VacuityControl = Readonly<z.infer<typeof control>>;
-
-export interface VacuityDocument {
-  /** Format version. */
-  readonly schema: 1;
-  readonly outcome: Exclude<Outcome, 'skip'>;
-  readonly durationMs: number;
-  readonly totals: {
-    readonly runbooks: number;
-    readonly steps: number;
-    readonly assertions: number;
-    readonly canFail: number;
-    readonly vacuous: number;
-    readonly notExamined: number;
-  };
-  readonly runbooks: readonly {
-    readonly file: string;
-    readonly scenario?: string;
-    readonly outcome: Outcome;
-    readonly reason?: string;
-  }[];
-  readonly assertions: readonly VacuityAssertion[];
-  readonly controlTotals?: Readonly<z.infer<typeof controlTotals>>;
-  readonly controls?: readonly VacuityControl[];
-  readonly handOverTotals?: Readonly<z.infer<typeof controlTotals>>;
-  readonly handOverControls?: readonly VacuityControl[];
-}
+import type { Inferred } from '../../model/schemas/inferred.ts';
 
 const counter = z.int().min(0);
 const place = z.int().min(1);
@@ -109,7 +65,7 @@ const controlTotals = z.object({
   exempt: counter,
 });
 
-export const vacuityDocumentSchema: z.ZodType<VacuityDocument> = z.object({
+export const vacuityDocumentSchema = z.object({
   schema: z.literal(1).describe('Increases when a field is removed or changes its meaning.'),
   outcome: z
     .enum(['pass', 'fail', 'error'])
@@ -151,3 +107,7 @@ export const vacuityDocumentSchema: z.ZodType<VacuityDocument> = z.object({
     )
     .exactOptional(),
 });
+
+export type VacuityAssertion = Inferred<typeof assertion>;
+export type VacuityControl = Inferred<typeof control>;
+export type VacuityDocument = Inferred<typeof vacuityDocumentSchema>;

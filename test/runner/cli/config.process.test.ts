@@ -71,7 +71,7 @@ describe('a wrong config', () => {
     ['{ paths: [] }', 'key `paths` in `runbook.config.ts`, expected `path`'],
     [
       '{ colour: true }',
-      'key `colour` in `runbook.config.ts`, expected `path`, `env`, `passEnv`, `clients`, `folder`, `local`, `template`, `requiredKeys`, `reviewIntervalDays`, `secrets`, `alerts`, `docs`, `site`, `drill`, `rules`, `maxChangeLines`, `reuse`, `inputs`, `usage`, `pages`, `record`, `recordOutput`, `whatChanged`, `chat`, `defaultTarget` or `targets`',
+      'key `colour` in `runbook.config.ts`, expected `path`, `env`, `passEnv`, `clients`, `folder`, `local`, `template`, `requiredKeys`, `reviewIntervalDays`, `secrets`, `alerts`, `rules`, `maxChangeLines`, `docs`, `site`, `drill`, `reuse`, `inputs`, `usage`, `pages`, `record`, `recordOutput`, `whatChanged`, `chat`, `defaultTarget` or `targets`',
     ],
     ['{ path: 3 }', 'value of `path` in `runbook.config.ts`, expected array, received number'],
     [
@@ -85,6 +85,22 @@ describe('a wrong config', () => {
     [
       '{ targets: { prod: { shel: "ssh prod" } } }',
       'key `targets.prod.shel` in `runbook.config.ts`, expected `shell`',
+    ],
+    [
+      '{ targets: { prod: { paramaters: {} } } }',
+      'key `targets.prod.paramaters` in `runbook.config.ts`, expected `parameters`',
+    ],
+    [
+      '{ site: { folder: "docs", locale: ["de"] } }',
+      'key `site.locale` in `runbook.config.ts`, expected `locales`',
+    ],
+    [
+      '{ drill: { pager: { receiver: "pager", within: "1m", to: "me" } } }',
+      'key `drill.pager.to` in `runbook.config.ts`, expected `receiver` or `within`',
+    ],
+    [
+      '{ template: [{ title: "Check", contain: "steps" }] }',
+      'key `template.0.contain` in `runbook.config.ts`, expected `contains`',
     ],
     [
       '{ targets: { prod: { policy: "closed" } } }',

@@ -1,10 +1,16 @@
-// The schema of reports, for programs that read them. Its descriptions are published as part of the JSON Schema.
+// The schema of reports, for programs that read them. Its descriptions are published in the JSON Schema, and
+// in the types of the npm package.
 import * as z from 'zod';
-import { proofs } from '../../model/audit.ts';
-import { phaseKinds } from '../../model/plan.ts';
-import type { RunReport } from '../../model/report.ts';
-import { runEnds } from '../../model/report.ts';
-import { inputsSchema, traceSchema } from './trace-schema.ts';
+import { proofs } from '../audit.ts';
+import { phaseKinds } from '../plan.ts';
+import { runEnds } from '../verdict.ts';
+import {
+  auditedChangeSchema,
+  estimateSchema,
+  mismatchSchema,
+  screenVerdictSchema,
+} from './judgments.ts';
+import { inputsSchema, traceSchema } from './trace.ts';
 
 const outcome = z
   .enum(['pass', 'fail', 'error', 'skip'])
@@ -12,48 +18,38 @@ const outcome = z
     'pass: everything passed. fail: the system does not match the page. error: no verdict, because the host or the runner failed. skip: did not run.',
   );
 const place = z.int().min(1);
-const span = z
-  .object({ line: place, column: place, endLine: place, endColumn: place })
-  .describe('Lines and columns are numbered from 1. endLine is inclusive, endColumn is exclusive.');
 const time = z.number().min(0);
 const counter = z.int().min(0);
 const reason = z.string().describe('Why it did not pass, in human-readable form.');
 const startedAt = z.iso.datetime().describe('RFC 3339, UTC.');
 const file = z.string().describe('Path as given by the caller.');
 
-const diffLine = z.object({
-  kind: z
-    .enum(['same', 'missing', 'unexpected', 'note'])
-    .describe(
-      'missing: only on the page. unexpected: only in the output. note: about the difference.',
-    ),
-  text: z.string(),
-});
-
-const mismatch = z.object({
-  expectation: z.enum([
-    'text',
-    'absent',
-    'regex',
-    'jq',
-    'json',
-    'exit-code',
-    'duration',
-    'decision',
-  ]),
-  span: span.describe('Position on the page of the expectation that is no longer true.'),
-  message: z.string().describe('One sentence that needs no context.'),
-  diff: z.array(diffLine),
-});
-
-const attempt = z.object({
+export const attemptSchema = z.object({
   atMs: time.describe('Start of the attempt, in milliseconds since the start of the step.'),
   durationMs: time,
   outcome,
   reason: reason.exactOptional(),
 });
 
-const step = z.object({
+const rowSchema = z.object({
+  index: counter.describe('Numbered from 0.'),
+  line: place,
+  when: z.string().describe('Its condition, for display.'),
+  action: z.string().describe('Its action, for display.'),
+  origin: z
+    .object({ file: z.string(), line: place })
+    .describe('The row of a shared table that it comes from, or repeats.')
+    .exactOptional(),
+});
+
+const exampleSchema = z.object({
+  output: z.string().describe('Standard error, then standard output, in the same form as stdout.'),
+  values: z
+    .record(z.string(), z.string())
+    .describe('The variables that the step used or captured, without secrets.'),
+});
+
+export const stepSchema = z.object({
   id: z.string().describe('Unique in its file.'),
   title: z.string().describe('The nearest heading above the step.'),
   phase: z
@@ -71,17 +67,7 @@ const step = z.object({
     .record(z.string(), z.string())
     .describe('Present in a loop: the elements, by variable.')
     .exactOptional(),
-  row: z
-    .object({
-      index: counter,
-      line: place,
-      when: z.string(),
-      action: z.string(),
-      origin: z
-        .object({ file: z.string(), line: place })
-        .describe('The row of a shared table that it comes from, or repeats.')
-        .exactOptional(),
-    })
+  row: rowSchema
     .describe('The row of its decision that matched. With it come code, stdout and stderr.')
     .exactOptional(),
   refusal: z
@@ -109,14 +95,7 @@ const step = z.object({
     .describe('Present if it is a step by hand that the run has left for a person.')
     .exactOptional(),
   changed: z
-    .array(
-      z.object({
-        host: z.string(),
-        object: z.string(),
-        kind: z.enum(['reversal', 'own', 'declared', 'harm']),
-        diff: z.array(z.string()),
-      }),
-    )
+    .array(auditedChangeSchema)
     .describe('What the audit saw it change, shortened.')
     .exactOptional(),
   warnings: z
@@ -126,15 +105,14 @@ const step = z.object({
     )
     .exactOptional(),
   code: z.string().describe('The commands. Present for steps that did not pass.').exactOptional(),
-  mismatches: z.array(mismatch),
-  attempts: z.array(attempt).describe('Only repeated steps have more than one.'),
+  mismatches: z.array(mismatchSchema),
+  attempts: z.array(attemptSchema).describe('Only repeated steps have more than one.'),
   stdout: z
     .string()
     .describe('Shortened, control characters as \\x1b. Present for steps that did not pass.')
     .exactOptional(),
   stderr: z.string().describe('In the same form as stdout.').exactOptional(),
-  example: z
-    .object({ output: z.string(), values: z.record(z.string(), z.string()) })
+  example: exampleSchema
     .describe(
       'Both streams and the variables of a step that passed in a test, if the config has site.examples.',
     )
@@ -147,23 +125,7 @@ const flaky = z
     'Present if the runbook passed only after a retry. One entry for each run that did not pass.',
   );
 
-const estimate = z
-  .object({
-    statedMs: time.describe('`duration:` of the page.'),
-    measuredMs: time.describe('Duration of the commands in the steps of the page.'),
-    neededMs: time.describe(
-      'measuredMs, plus two minutes to read the page and one minute for each step.',
-    ),
-    off: z
-      .enum(['too-short', 'too-long'])
-      .describe('Present if statedMs and neededMs differ by more than a factor of three.')
-      .exactOptional(),
-  })
-  .describe(
-    'For the main path of a page that passed: the time that the page states, and the time that a person needs.',
-  );
-
-const scenario = z
+export const scenarioSchema = z
   .object({
     file,
     title: z.string(),
@@ -186,9 +148,13 @@ const scenario = z
   })
   .describe('Present if the page was run against a scenario.');
 
-const handOver = z
+export const handOverSchema = z
   .object({
-    kind: z.enum(['by-hand', 'escalation', 'consent']),
+    kind: z
+      .enum(['by-hand', 'escalation', 'consent'])
+      .describe(
+        'escalation: a row of a decision says so. consent: the next step may not run unasked.',
+      ),
     reason: z.string(),
     file,
     step: z.string(),
@@ -198,48 +164,49 @@ const handOver = z
     'Present if the run stopped because it needs a person. Outside a scenario its outcome is then error.',
   );
 
-const unproved = z
-  .array(
-    z.object({
-      file,
-      line: place,
-      step: z.string(),
-      row: z
-        .string()
-        .describe('The condition of a row of the step. Absent for the step itself.')
-        .exactOptional(),
-    }),
-  )
-  .describe('Steps and rows of pages with scenarios or decisions that no passed run has reached.');
+export const unprovedSchema = z.object({
+  file,
+  line: place,
+  step: z.string(),
+  row: z
+    .string()
+    .describe('The condition of a row of the step. Absent for the step itself.')
+    .exactOptional(),
+});
 
-const changed = z
+export const unexecutedSchema = z.object({
+  file,
+  line: place,
+  step: z.string().describe('Present for an edit that no test reaches.').exactOptional(),
+  reason: z
+    .enum(['budget', 'unselected', 'unreached'])
+    .describe(
+      'budget: there was no time. unselected: the caller has left it out. unreached: no run has passed it.',
+    ),
+});
+
+export const changeSchema = z
   .object({
     since: z.string().describe('The commit or branch that the caller has named.'),
     affected: counter.describe(
       'Number of tests that no longer hold, and of edits that no test reaches.',
     ),
-    unexecuted: z
-      .array(
-        z.object({
-          file,
-          line: place,
-          step: z.string().describe('Present for an edit that no test reaches.').exactOptional(),
-          reason: z
-            .enum(['budget', 'unselected', 'unreached'])
-            .describe(
-              'budget: there was no time. unselected: the caller has left it out. unreached: no run has passed it.',
-            ),
-        }),
-      )
-      .describe('Those that no run has executed and passed.'),
+    unexecuted: z.array(unexecutedSchema).describe('Those that no run has executed and passed.'),
   })
   .describe(
     'Present for a run with --changed. If something was not executed, the outcome is not pass.',
   );
 
+export const omissionSchema = z.object({
+  file,
+  steps: z.array(z.string()),
+  elements: z.array(z.string()).exactOptional(),
+  reason: z.string(),
+});
+
 export const runbookReportSchema = z.object({
   file,
-  scenario: scenario.exactOptional(),
+  scenario: scenarioSchema.exactOptional(),
   end: z
     .enum(runEnds)
     .describe('How the page dealt with its scenario. Absent if that could not be judged.')
@@ -248,26 +215,11 @@ export const runbookReportSchema = z.object({
     .enum(runEnds)
     .describe('The end in the record. Present if the run ended worse, or could not be judged.')
     .exactOptional(),
-  firstScreen: z
-    .object({
-      showsCause: z
-        .boolean()
-        .describe('Whether the first 25 lines show the cause. Absent if nothing was wrong.')
-        .exactOptional(),
-      linksWrongFix: z.boolean(),
-      isFalseAllClear: z.boolean(),
-    })
+  firstScreen: screenVerdictSchema
     .describe('The output of the first command, if the scenario says what it must show.')
     .exactOptional(),
   leftOut: z
-    .array(
-      z.object({
-        file,
-        steps: z.array(z.string()),
-        elements: z.array(z.string()).exactOptional(),
-        reason: z.string(),
-      }),
-    )
+    .array(omissionSchema)
     .describe(
       'Steps, and elements of loops, that the run passed by because of a row, a failure or an empty list.',
     )
@@ -294,7 +246,7 @@ export const runbookReportSchema = z.object({
     .record(z.string(), z.string())
     .describe('For the page and each linked one, a hash of its steps, which prose does not change.')
     .exactOptional(),
-  handOver: handOver.exactOptional(),
+  handOver: handOverSchema.exactOptional(),
   flaky: flaky.exactOptional(),
   reused: z
     .literal(true)
@@ -320,8 +272,8 @@ export const runbookReportSchema = z.object({
   unmarkedBlocks: counter
     .describe('Number of blocks that `run: marked` left out. Absent: none.')
     .exactOptional(),
-  estimate: estimate.exactOptional(),
-  steps: z.array(step),
+  estimate: estimateSchema.exactOptional(),
+  steps: z.array(stepSchema),
   trace: traceSchema
     .describe('What the steps of the page did, for the record. Only for a test that has passed.')
     .exactOptional(),
@@ -330,7 +282,7 @@ export const runbookReportSchema = z.object({
     .exactOptional(),
 });
 
-const totals = z
+export const totalsSchema = z
   .object({
     runbooks: counter,
     steps: counter,
@@ -344,7 +296,7 @@ const totals = z
   .describe('Zero runbooks, steps or assertions is an error, never a pass.');
 
 /** What `--report FILE` and `--reporter json` write. Ignores unknown fields, so that newer reports can be read. */
-export const runReportSchema: z.ZodType<RunReport> = z.object({
+export const runReportSchema = z.object({
   schema: z
     .literal(1)
     .describe(
@@ -353,7 +305,7 @@ export const runReportSchema: z.ZodType<RunReport> = z.object({
   outcome,
   startedAt,
   durationMs: time,
-  totals,
+  totals: totalsSchema,
   skipReasons: z
     .array(z.object({ reason: z.string(), steps: counter }))
     .describe('Why steps did not run, the most frequent reason first.'),
@@ -373,6 +325,9 @@ export const runReportSchema: z.ZodType<RunReport> = z.object({
       'Environment of the run. Keys that start with fixture. contain what fixtures captured.',
     ),
   runbooks: z.array(runbookReportSchema),
-  unproved: unproved.exactOptional(),
-  changed: changed.exactOptional(),
+  unproved: z
+    .array(unprovedSchema)
+    .describe('Steps and rows of pages with scenarios or decisions that no passed run has reached.')
+    .exactOptional(),
+  changed: changeSchema.exactOptional(),
 });
