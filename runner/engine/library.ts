@@ -3,12 +3,19 @@ import type { RunEvent } from '../model/event.ts';
 import type { Plan } from '../model/plan.ts';
 import { loadConfig } from '../project/config/config.ts';
 import type { AfterStepHook } from '../run/after-step.ts';
+import type { RunbookContext } from '../run/context.ts';
 import type { Schedule } from '../run/run.ts';
 import type { Io, Output } from '../system/io.ts';
 import { Engine } from './engine.ts';
-import type { Nobody } from './lead.ts';
 
-export interface RunOptions extends Schedule, Omit<Nobody, 'kind' | 'settle'> {
+type Hooks = Pick<
+  RunbookContext,
+  'gate' | 'keepGoing' | 'keepsOutput' | 'aroundPhase' | 'deferTeardown'
+>;
+
+export interface RunOptions extends Schedule, Hooks {
+  /** How often a run that does not pass is tried again. Default 0. */
+  readonly retries?: number | undefined;
   /** Returns the hook that runs after each step of a plan. Default: none. */
   readonly settleFor?: (plan: Plan) => AfterStepHook;
 }
