@@ -15,7 +15,7 @@ import type { Guard } from './guard.ts';
 import { parseCall } from './parse-call.ts';
 import { overloaded, Refusals } from './refusals.ts';
 import { createRequestIds, requestIdHeader } from './request-id.ts';
-import type { Answer, Call, Route } from './route.ts';
+import type { Call, Route, RouteResult } from './route.ts';
 import { send, sendError } from './send.ts';
 
 export type Finished = {
@@ -128,7 +128,7 @@ async function work(
   progress: Progress,
   request: IncomingMessage,
   response: ServerResponse,
-): Promise<Answer<unknown>> {
+): Promise<RouteResult<unknown>> {
   const { route, params } = progress;
   const { endpoint } = route;
   progress.principal = await guard.identify(request, endpoint);
@@ -149,7 +149,7 @@ async function work(
 }
 
 /** The memory that a call or its answer names, if any. */
-function memoryOf({ body, ...rest }: Call<Endpoint> | Answer<unknown>): string | null {
+function memoryOf({ body, ...rest }: Call<Endpoint> | RouteResult<unknown>): string | null {
   const fields = (body ?? {}) as Readonly<Record<string, unknown>>;
   const params = ('params' in rest ? rest.params : {}) as Readonly<Record<string, unknown>>;
   const named = fields['memory_id'] ?? params['id'] ?? fields['id'];

@@ -12,7 +12,7 @@ export type Call<Described extends Endpoint> = {
   readonly deadline: Deadline;
 };
 
-export type Answer<Body> = {
+export type RouteResult<Body> = {
   readonly body: Body;
   /** Default: the operation's status. */
   readonly status?: number;
@@ -28,7 +28,7 @@ export type Route = {
   readonly endpoint: Endpoint;
   /** See `route`. */
   readonly isPlain?: (body: unknown) => boolean;
-  readonly handle: (call: Call<Endpoint>) => Promise<Answer<unknown>>;
+  readonly handle: (call: Call<Endpoint>) => Promise<RouteResult<unknown>>;
 };
 
 /**
@@ -39,7 +39,9 @@ export type Route = {
  */
 export function route<Described extends Endpoint>(
   endpoint: Described,
-  handle: (call: Call<Described>) => Promise<Answer<BodyOf<Described>>> | Answer<BodyOf<Described>>,
+  handle: (
+    call: Call<Described>,
+  ) => Promise<RouteResult<BodyOf<Described>>> | RouteResult<BodyOf<Described>>,
   isPlain?: (body: unknown) => boolean,
 ): Route {
   return {

@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { errorHeaders, toEnvelope } from '../contract/envelope.ts';
 import type { ApiError } from '../errors.ts';
 import { bodyBytesMax } from '../model/limits.ts';
-import type { Answer } from './route.ts';
+import type { RouteResult } from './route.ts';
 
 type Headers = Readonly<Record<string, string>>;
 
@@ -41,7 +41,7 @@ export function prepareError(error: ApiError) {
 export function send(
   response: ServerResponse,
   status: number,
-  { body, contentType }: Answer<unknown>,
+  { body, contentType }: RouteResult<unknown>,
   headers: Headers,
 ): void {
   if (response.headersSent || response.destroyed) return;

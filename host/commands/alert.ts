@@ -21,7 +21,7 @@ export type Question = {
   readonly labels: Labels;
 };
 
-export type Answer = { readonly isOver: boolean; readonly lines: readonly string[] };
+export type AlertVerdict = { readonly isOver: boolean; readonly lines: readonly string[] };
 
 /** A series for which the condition of a rule is true. */
 type Match = { readonly rule: Rule; readonly labels: Labels };
@@ -33,7 +33,7 @@ const day: Range = { length: 86_400, step: 300 };
 const hour: Range = { length: 3_600, step: 5 };
 
 /** Throws `Unmeasured` if the condition is neither known to be true, nor to be over. */
-export async function askAlerts(question: Question, wantsTrend: boolean): Promise<Answer> {
+export async function askAlerts(question: Question, wantsTrend: boolean): Promise<AlertVerdict> {
   const { labels } = question;
   const prometheus = new Prometheus(question.server);
   const rules = await readWantedRules(prometheus, question.alerts);
@@ -59,7 +59,7 @@ export async function awaitEnd(
   question: Question,
   withinMs: number,
   say: (reason: string) => void,
-): Promise<Answer> {
+): Promise<AlertVerdict> {
   const deadline = Date.now() + withinMs;
   let pauseMs = pause.firstMs;
   while (Date.now() < deadline) {

@@ -12,7 +12,7 @@ import { noUnit, type Overview, reachOverview } from './overview.ts';
 import { reportService, type ServiceReport } from './service-report.ts';
 
 /** It is told what is known so far, and what the examination is waiting for. */
-export type Progress = (line: string) => void;
+export type ProgressListener = (line: string) => void;
 
 /** A host that has not answered by then cannot say what its unit stands for. */
 const basicsMs = 7_000;
@@ -20,7 +20,7 @@ const basicsMs = 7_000;
 /** Resolves to one report, or for a wrapper to that of each of its instances. */
 export async function examineService(
   fleet: Fleet,
-  say: Progress,
+  say: ProgressListener,
 ): Promise<readonly ServiceReport[]> {
   const { unit, hosts } = fleet;
   const begin = (part: Fleet) => part.hosts.map((host) => beginExamination(part, host, 'whole'));
@@ -48,7 +48,7 @@ async function awaitBasics(
   unit: string,
   hosts: readonly string[],
   examinations: readonly Examination[],
-  say: Progress,
+  say: ProgressListener,
 ): Promise<readonly Transcript[]> {
   const states: string[] = [];
   const pending = new Set(hosts);
@@ -96,7 +96,7 @@ export function joinReports(all: readonly ServiceReport[]): ServiceReport {
 export async function examineHosts(
   hosts: readonly string[],
   run: Run,
-  say: Progress,
+  say: ProgressListener,
 ): Promise<Overview> {
   const examinations = hosts.map((host) => beginExamination({ unit: noUnit, run }, host, 'whole'));
   const [transcripts] = await Promise.all([

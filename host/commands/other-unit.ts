@@ -10,7 +10,7 @@ import { linesOf, type Sections } from '../model/sections.ts';
 import { readProperties } from '../model/unit.ts';
 import { sectionScript } from '../shell/script.ts';
 import type { Run } from '../shell/ssh.ts';
-import { examineService, type Progress, requireAnswer } from './doctor.ts';
+import { examineService, type ProgressListener, requireAnswer } from './doctor.ts';
 import { reportUnreached, type ServiceReport } from './service-report.ts';
 
 const limitSeconds = 10;
@@ -23,7 +23,7 @@ export async function examineOtherUnit(
   name: string,
   hosts: readonly string[],
   run: Run,
-  say: Progress,
+  say: ProgressListener,
 ): Promise<readonly ServiceReport[]> {
   const commands = {
     unit: quoteWords('systemctl', 'show', name, '-p', 'LoadState,ActiveState,Result,Triggers'),

@@ -1,9 +1,9 @@
 // Reads an access log: which requests fail, and whether they have recovered. The functions are pure.
 import { groupBy } from '../model/change.ts';
 import type { LogLine } from '../model/journal.ts';
-import { type Answer, readAnswer } from '../model/messages.ts';
+import { type LoggedResponse, readAnswer } from '../model/messages.ts';
 
-export type AnswerLine = LogLine & Answer;
+export type AnswerLine = LogLine & LoggedResponse;
 
 export function listAnswers(log: readonly LogLine[]): readonly AnswerLine[] {
   return log.flatMap((line) => {
@@ -13,7 +13,7 @@ export function listAnswers(log: readonly LogLine[]): readonly AnswerLine[] {
 }
 
 /** 501 and 505 say that the client has asked for something that the server does not offer. */
-function isFailure({ status }: Answer): boolean {
+function isFailure({ status }: LoggedResponse): boolean {
   return status >= 500 && status !== 501 && status !== 505;
 }
 
@@ -60,7 +60,7 @@ export function listFailingAnswers(
   const lastSuccess = answers.findLastIndex((answer) => !isFailure(answer));
   const open = answers.filter((answer, index) => index > recovery && isFailure(answer));
   const byRequest = groupBy(open, ({ request }) => request);
-  const isRepeated = ({ request }: Answer) => (byRequest.get(request)?.length ?? 0) > 1;
+  const isRepeated = ({ request }: LoggedResponse) => (byRequest.get(request)?.length ?? 0) > 1;
   return answers.filter(
     (answer, index) =>
       flaps.includes(answer) ||

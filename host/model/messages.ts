@@ -111,7 +111,7 @@ export function isNewStart(text: string): boolean {
   return /\b(?:(?:re)?start(?:ed|ing|s)|initiali[sz]ed)\b/i.test(text);
 }
 
-export type Answer = { readonly request: string; readonly status: number };
+export type LoggedResponse = { readonly request: string; readonly status: number };
 
 /** `"GET /cart?id=1 HTTP/1.1"`, or the fields of a structured line. The query is left out. */
 const requestPath =
@@ -126,7 +126,7 @@ export function findRequest(text: string): string | undefined {
 }
 
 /** Returns undefined unless this is a line of an access log. */
-export function readAnswer(text: string): Answer | undefined {
+export function readAnswer(text: string): LoggedResponse | undefined {
   const request = findRequest(text);
   const [, common, proxied, structured] = (request && statusCode.exec(text)) || [];
   const status = common ?? proxied ?? structured;

@@ -1,6 +1,6 @@
 // Keeps requests from nodes of another cluster than the pinned one. To a command, such a node does not answer.
 import { visibleText } from '../../cluster/contract/functions.ts';
-import { type Answer, type Guard, NoAnswer } from './http.ts';
+import { type Guard, type HttpResponse, NoAnswer } from './http.ts';
 
 /** A node without an id may get one at any time. */
 const recheckMs = 1_000;
@@ -35,7 +35,7 @@ export function createClusterGuard(expected: string): Guard {
   };
 }
 
-function readClusterId({ text }: Answer): string | undefined {
+function readClusterId({ text }: HttpResponse): string | undefined {
   try {
     const { cluster_id: id } = JSON.parse(text) as { readonly cluster_id?: unknown };
     return typeof id === 'string' ? id : undefined;

@@ -3,7 +3,7 @@
 import { Agent, type IncomingHttpHeaders, request } from 'node:http';
 import { credentials, secureAgent, serverName } from './credentials.ts';
 
-export type Answer = {
+export type HttpResponse = {
   readonly status: number;
   readonly text: string;
   readonly headers?: IncomingHttpHeaders;
@@ -48,7 +48,10 @@ export function isKnownAddress(url: string): boolean {
   return !/^http:\/\/[^/]+\.invalid(\/|$)/.test(url);
 }
 
-export type Guard = (request: Call, send: (request: Call) => Promise<Answer>) => Promise<Answer>;
+export type Guard = (
+  request: Call,
+  send: (request: Call) => Promise<HttpResponse>,
+) => Promise<HttpResponse>;
 
 let guard: Guard | undefined;
 
@@ -58,15 +61,15 @@ export function setGuard(next: Guard | undefined): void {
 }
 
 /** Resolves with the response, whatever its status. Rejects with NoAnswer if there is none in time. */
-export function call(options: Call, send = sendRequest): Promise<Answer> {
+export function call(options: Call, send = sendRequest): Promise<HttpResponse> {
   return guard && !options.anonymous ? guard(options, send) : send(options);
 }
 
 /** With Node's client, and without the guard: commands use `call`. */
-export function sendRequest(options: Call): Promise<Answer> {
+export function sendRequest(options: Call): Promise<HttpResponse> {
   if (!isKnownAddress(options.url))
     return Promise.reject(new NoAnswer('no running node knows its address', false));
-  const { promise, resolve, reject } = Promise.withResolvers<Answer>();
+  const { promise, resolve, reject } = Promise.withResolvers<HttpResponse>();
   const body = options.body === undefined ? undefined : JSON.stringify(options.body);
   let connected = false;
   const outgoing = request(options.url, {

@@ -5,7 +5,7 @@ import { Failure } from '../cli/failure.ts';
 import { waitUntil } from '../cli/wait.ts';
 import { errorOf, hasResult } from './answers/contract.ts';
 import { foreignOf } from './answers/foreign.ts';
-import { type Answer, call, NoAnswer } from './http.ts';
+import { call, type HttpResponse, NoAnswer } from './http.ts';
 import { RequestFailure } from './request-failure.ts';
 
 export { errorOf };
@@ -92,7 +92,7 @@ export async function send<Body>(
   path: string,
   body: unknown,
 ): Promise<Body> {
-  let answer: Answer | undefined;
+  let answer: HttpResponse | undefined;
   let reason = '';
   let silence: NoAnswer['kind'];
   await waitUntil(
@@ -114,7 +114,7 @@ export async function send<Body>(
   return JSON.parse(accept(method, url, path, answer)) as Body;
 }
 
-function accept(method: string, url: string, path: string, answer: Answer): string {
+function accept(method: string, url: string, path: string, answer: HttpResponse): string {
   const foreign = foreignOf(method, `${url}${path}`, answer);
   if (foreign !== undefined) throw foreign;
   if (hasResult(path, answer)) return answer.text;

@@ -1,7 +1,7 @@
 // Sends single writes over wires, with as many connections as there are requests in flight. A writer that runs out of
 // processor time falls behind, and then sends in bursts far above its rate.
 import { credentials } from '../client/credentials.ts';
-import { type Answer, type Call, NoAnswer, sendRequest } from '../client/http.ts';
+import { type Call, type HttpResponse, NoAnswer, sendRequest } from '../client/http.ts';
 import { isAnswer, unreadable, Wire } from './wire.ts';
 
 type Pool = { readonly key: string; readonly path: string; readonly idle: Wire[] };
@@ -10,7 +10,7 @@ type Pool = { readonly key: string; readonly path: string; readonly idle: Wire[]
 const pools = new Map<string, Pool>();
 
 /** Resolves and rejects as `sendRequest` does, but an answer may lack its headers. */
-export async function sendOverWires(request: Call): Promise<Answer> {
+export async function sendOverWires(request: Call): Promise<HttpResponse> {
   if (request.method !== 'POST') return await sendRequest(request);
   const key = `${request.url} ${credentials()['authorization']}`;
   const pool = pools.get(key);
@@ -23,11 +23,14 @@ export async function sendOverWires(request: Call): Promise<Answer> {
   return answer;
 }
 
-function isPlain({ status, headers = {} }: Answer): boolean {
+function isPlain({ status, headers = {} }: HttpResponse): boolean {
   return status < 300 && 'content-length' in headers && headers.connection === 'keep-alive';
 }
 
-function post({ key, path, idle }: Pool, { url, body, timeoutMs, signal }: Call): Promise<Answer> {
+function post(
+  { key, path, idle }: Pool,
+  { url, body, timeoutMs, signal }: Call,
+): Promise<HttpResponse> {
   const wire = idle.pop() ?? new Wire(url);
   const giveUp = (): void => wire.close();
   const timer = setTimeout(giveUp, timeoutMs);

@@ -1,6 +1,6 @@
 // One write: tries one node after the other with the same id until the write is acknowledged or times out.
 import { foreignOf } from '../client/answers/foreign.ts';
-import type { Answer } from '../client/http.ts';
+import type { HttpResponse } from '../client/http.ts';
 import { call, NoAnswer } from '../client/http.ts';
 import { errorOf } from '../client/node-api.ts';
 import type { Outcome } from './history.ts';
@@ -173,7 +173,7 @@ async function attemptWrite(
 }
 
 /** Only the node's answer can tell that a failed write was not applied. Without it the outcome is unknown. */
-export function judgeAnswer(answer: Answer): Attempt {
+export function judgeAnswer(answer: HttpResponse): Attempt {
   if (answer.status >= 200 && answer.status < 300) return 'acknowledged';
   const outcome = errorOf(answer)?.outcome;
   const permanent =

@@ -3,7 +3,7 @@ import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
 import type { ReadStream, WriteStream } from 'node:tty';
 
-export type Answer =
+export type PromptReply =
   | { readonly kind: 'text'; readonly text: string }
   /** Ctrl-C or Ctrl-D at the prompt. */
   | { readonly kind: 'quit' }
@@ -20,7 +20,7 @@ export interface Terminal {
   readonly rows: number;
   readonly print: (text: string) => Promise<void>;
   /** Shows `prompt` and resolves to the trimmed answer. */
-  readonly ask: (prompt: string, options?: AskOptions) => Promise<Answer>;
+  readonly ask: (prompt: string, options?: AskOptions) => Promise<PromptReply>;
   /** Discards input while `work` runs, so that it does not answer the next prompt. Ctrl-C calls `onInterrupt`. */
   readonly duringWork: <T>(work: () => Promise<T>, onInterrupt: () => void) => Promise<T>;
 }
@@ -60,7 +60,7 @@ async function ask(
   { input, output, signal }: TerminalStreams,
   prompt: string,
   { hidden = false }: AskOptions,
-): Promise<Answer> {
+): Promise<PromptReply> {
   if (signal.aborted || input.destroyed || input.readableEnded) return { kind: 'gone' };
   const lastLine = prompt.lastIndexOf('\n') + 1;
   await print(output, prompt.slice(0, lastLine));
@@ -72,9 +72,9 @@ async function ask(
     historySize: 0,
     prompt: hidden ? '' : shown,
   });
-  const gone: Answer = { kind: 'gone' };
+  const gone: PromptReply = { kind: 'gone' };
   const isGone = (): boolean => signal.aborted || input.readableEnded || input.destroyed;
-  const { promise, resolve } = Promise.withResolvers<Answer>();
+  const { promise, resolve } = Promise.withResolvers<PromptReply>();
   const leave = (): void => resolve(gone);
   signal.addEventListener('abort', leave);
   input.on('error', leave);

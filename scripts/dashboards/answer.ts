@@ -1,11 +1,11 @@
 // Runs the Prometheus queries of panels, so that they can be drawn.
 
-import type { Answer, DrawnDashboard } from './drawn.ts';
+import type { DrawnDashboard, QueryResult } from './drawn.ts';
 import type { Panel, Target } from './shipped.ts';
 
 export function answerPanels(
   panels: readonly Panel[],
-  ask: (query: Target) => Promise<Answer['series']>,
+  ask: (query: Target) => Promise<QueryResult['series']>,
 ): Promise<DrawnDashboard['panels']> {
   return Promise.all(
     panels.map(async (panel) => {

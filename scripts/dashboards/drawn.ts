@@ -15,7 +15,7 @@ export interface DrawnPanel {
   readonly transformations?: readonly { readonly id: string; readonly options: object }[];
 }
 
-export interface Answer {
+export interface QueryResult {
   readonly query: { readonly refId: string; readonly legendFormat?: string };
   readonly series: readonly {
     readonly labels: Readonly<Record<string, string>>;
@@ -28,5 +28,8 @@ export interface DrawnDashboard {
   /** Unix milliseconds. */
   readonly from: number;
   readonly to: number;
-  readonly panels: readonly { readonly panel: DrawnPanel; readonly answers: readonly Answer[] }[];
+  readonly panels: readonly {
+    readonly panel: DrawnPanel;
+    readonly answers: readonly QueryResult[];
+  }[];
 }

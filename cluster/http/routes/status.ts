@@ -5,7 +5,7 @@ import type { Metrics } from '../../metrics/registry.ts';
 import { membersOfCluster } from '../../node/membership/roster.ts';
 import type { NodeParts } from '../../node/parts.ts';
 import { removedNodes } from '../../node/placement/former-nodes.ts';
-import { type Answer, type Route, route } from '../route.ts';
+import { type Route, type RouteResult, route } from '../route.ts';
 
 type Parts = Pick<
   NodeParts,
@@ -52,7 +52,7 @@ export function statusRoutes(parts: StatusParts): readonly Route[] {
 async function metricsAnswer(
   { currentMetrics }: Pick<StatusParts, 'currentMetrics'>,
   accept: string | undefined,
-): Promise<Answer<string>> {
+): Promise<RouteResult<string>> {
   const metrics = await currentMetrics();
   if (accept?.split(';')[0]?.trim() === 'application/json') {
     const body = `${JSON.stringify(await metrics.toJson())}\n`;

@@ -1,6 +1,6 @@
 // Whether an answer is one that the contract allows. Pure.
 import type { ErrorEnvelope } from '../../../cluster/contract.ts';
-import type { Answer } from '../http.ts';
+import type { HttpResponse } from '../http.ts';
 import { type Route, routes } from './routes.precomputed.ts';
 import { differenceOf } from './shape.ts';
 
@@ -29,7 +29,7 @@ export function jsonOf(text: string): unknown {
 }
 
 /** The error in an unsuccessful response, if it has the cluster's error format. */
-export function errorOf({ text }: Answer): ErrorEnvelope['error'] | undefined {
+export function errorOf({ text }: HttpResponse): ErrorEnvelope['error'] | undefined {
   const error = (jsonOf(text) as Partial<ErrorEnvelope> | null | undefined)?.error;
   return typeof error?.code === 'string' && typeof error.message === 'string' ? error : undefined;
 }
@@ -40,13 +40,13 @@ export function reportsHealth(path: string): boolean {
 }
 
 /** Whether the answer should have the body of its operation. */
-export function hasResult(path: string, answer: Answer): boolean {
+export function hasResult(path: string, answer: HttpResponse): boolean {
   if (answer.status >= 200 && answer.status < 300) return true;
   return reportsHealth(path) && answer.status === 503 && errorOf(answer) === undefined;
 }
 
 /** How an answer differs from the contract. Undefined if it is a result or an error of the contract. */
-export function breachOf(method: string, path: string, answer: Answer): string | undefined {
+export function breachOf(method: string, path: string, answer: HttpResponse): string | undefined {
   if (!hasResult(path, answer))
     return errorOf(answer) === undefined ? 'it is not an error of the API' : undefined;
   const route = routeOf(method, path);

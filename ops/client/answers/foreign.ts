@@ -2,7 +2,7 @@
 
 import * as shlex from 'shlex';
 import { visibleText } from '../../../cluster/contract/functions.ts';
-import type { Answer } from '../http.ts';
+import type { HttpResponse } from '../http.ts';
 import { RequestFailure } from '../request-failure.ts';
 import { breachOf, jsonOf } from './contract.ts';
 
@@ -10,7 +10,7 @@ export class ForeignAnswer extends RequestFailure {
   /** It has the status that a proxy gives while the node behind it is down, so waiting may help. */
   readonly isTemporary: boolean;
 
-  constructor(method: string, url: string, answer: Answer, breach: string) {
+  constructor(method: string, url: string, answer: HttpResponse, breach: string) {
     const isTemporary = isGatewayError(answer);
     const cause = isTemporary
       ? 'a proxy may have answered for a node that is down'
@@ -23,7 +23,7 @@ export class ForeignAnswer extends RequestFailure {
   }
 }
 
-export function isGatewayError({ status }: Answer): boolean {
+export function isGatewayError({ status }: HttpResponse): boolean {
   return status >= 502 && status <= 504;
 }
 
@@ -39,7 +39,11 @@ const met = new Map<string, ForeignAnswer>();
  * Compares a node's answer with the contract. A foreign one is also remembered, so that it is reported at the end even
  * if the command goes on without it.
  */
-export function foreignOf(method: string, url: string, answer: Answer): ForeignAnswer | undefined {
+export function foreignOf(
+  method: string,
+  url: string,
+  answer: HttpResponse,
+): ForeignAnswer | undefined {
   const { origin, pathname } = new URL(url);
   const breach = breachOf(method, pathname, answer);
   if (breach === undefined) return undefined;
@@ -55,7 +59,7 @@ export function foreignAnswers(): readonly ForeignAnswer[] {
 const shownMax = 120;
 
 /** Status and content in one line, such as "404 with an empty body". `breach` is shown for JSON only. */
-export function describeAnswer({ status, text, headers }: Answer, breach: string): string {
+export function describeAnswer({ status, text, headers }: HttpResponse, breach: string): string {
   const short = (whole: string): string => {
     const line = whole.trim().replace(/\s+/g, ' ');
     return visibleText(line.length > shownMax ? `${line.slice(0, shownMax)}…` : line);

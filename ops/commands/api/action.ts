@@ -8,7 +8,7 @@ import { waitUntil } from '../../cli/wait.ts';
 import { foreignOf } from '../../client/answers/foreign.ts';
 import { type ConnectOptions, namesRealCluster } from '../../client/connection.ts';
 import { listedAddress } from '../../client/hosts-file.ts';
-import { type Answer, type Call, call, isKnownAddress, NoAnswer } from '../../client/http.ts';
+import { type Call, call, type HttpResponse, isKnownAddress, NoAnswer } from '../../client/http.ts';
 import { errorOf } from '../../client/node-api.ts';
 import { membersOf, type Target } from '../../client/targets.ts';
 import { connect } from '../../connect/connect.ts';
@@ -67,7 +67,7 @@ async function send(
   const targets = await connection.targets('named');
   const { node } = options;
   const nodes = node !== undefined && isReal ? [await named(node, targets)] : targets;
-  const ask = async (): Promise<Answer> =>
+  const ask = async (): Promise<HttpResponse> =>
     await firstAnswer(await aliveFirst(nodes), fullPath(path), request);
   if (options.status) return await sayStatus(ask);
   const answer = options.retry ? await askAgain(ask, `${method} ${path}`) : await ask();
@@ -107,7 +107,7 @@ async function aliveFirst(targets: readonly Target[]): Promise<readonly Target[]
 }
 
 /** Repeats the request while the cluster refuses it for now, and says why at the first refusal. */
-async function askAgain(ask: () => Promise<Answer>, what: string): Promise<Answer> {
+async function askAgain(ask: () => Promise<HttpResponse>, what: string): Promise<HttpResponse> {
   let answer = await ask();
   if (!isRefusedForNow(answer)) return answer;
   const reason = errorOf(answer)?.message ?? '';
@@ -121,12 +121,12 @@ async function askAgain(ask: () => Promise<Answer>, what: string): Promise<Answe
   return answer;
 }
 
-function isRefusedForNow({ status, headers }: Answer): boolean {
+function isRefusedForNow({ status, headers }: HttpResponse): boolean {
   if (status === 409) return headers?.['retry-after'] !== undefined;
   return status === 503 || status === 408;
 }
 
-async function sayStatus(ask: () => Promise<Answer>): Promise<number> {
+async function sayStatus(ask: () => Promise<HttpResponse>): Promise<number> {
   try {
     print(String((await ask()).status));
   } catch (error) {
@@ -141,7 +141,7 @@ async function firstAnswer(
   nodes: readonly Target[],
   path: string,
   request: Omit<Call, 'url'>,
-): Promise<Answer> {
+): Promise<HttpResponse> {
   const reasons: string[] = [];
   for (const { node, url } of nodes) {
     try {
@@ -160,7 +160,7 @@ async function firstAnswer(
   });
 }
 
-function say(answer: Answer, what: string): number {
+function say(answer: HttpResponse, what: string): number {
   if (answer.text !== '') process.stdout.write(`${answer.text.replace(/\n$/, '')}\n`);
   if (answer.status >= 200 && answer.status < 300) return 0;
   const error = errorOf(answer);

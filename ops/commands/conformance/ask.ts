@@ -3,7 +3,7 @@ import { type Endpoint, type EndpointName, endpoints } from '../../../cluster/co
 import { Failure } from '../../cli/failure.ts';
 import { showProgress } from '../../cli/progress.ts';
 import { jsonOf } from '../../client/answers/contract.ts';
-import { type Answer, type Call, call, NoAnswer } from '../../client/http.ts';
+import { type Call, call, type HttpResponse, NoAnswer } from '../../client/http.ts';
 import type { Target } from '../../client/targets.ts';
 import { type ConformanceFinding, judgeResult, judgeRoute, judgeSilentRoute } from './finding.ts';
 import { ownName, type Results, type Trial, trialOf, trialOrder } from './trials.ts';
@@ -34,7 +34,7 @@ export async function firstServer(targets: readonly Target[]): Promise<Target> {
 export async function askServer(url: string, mayWrite: boolean): Promise<Asked> {
   const operations = new Map<EndpointName, ConformanceFinding>();
   const results: Results = {};
-  const silent = new Map<EndpointName, Answer>();
+  const silent = new Map<EndpointName, HttpResponse>();
   let namesMethods = false;
   for (const name of trialOrder()) {
     const endpoint: Endpoint = endpoints[name];
@@ -67,7 +67,10 @@ async function tryOut(url: string, endpoint: Endpoint, { path, body }: Trial) {
 }
 
 /** Uses only methods that HTTP defines as safe. A server names the methods of a path in `Allow`. */
-async function askRoute(url: string, { path }: Endpoint): Promise<Answer | ConformanceFinding> {
+async function askRoute(
+  url: string,
+  { path }: Endpoint,
+): Promise<HttpResponse | ConformanceFinding> {
   const address = `${url}${path.replace(':id', ownName)}`;
   const options = await send({ method: 'OPTIONS', url: address });
   if (typeof options !== 'string' && options.headers?.allow !== undefined) return options;
@@ -81,7 +84,7 @@ function unknown(detail: string): ConformanceFinding {
 }
 
 /** The answer, or why there is none. */
-async function send(request: Omit<Call, 'timeoutMs'>): Promise<Answer | string> {
+async function send(request: Omit<Call, 'timeoutMs'>): Promise<HttpResponse | string> {
   return await call({ ...request, timeoutMs }).catch((error: unknown) => {
     if (error instanceof NoAnswer) return error.message;
     throw error;

@@ -2,7 +2,7 @@
 import type { Endpoint } from '../../../cluster/contract.ts';
 import { breachOf, errorOf, hasResult, jsonOf } from '../../client/answers/contract.ts';
 import { describeAnswer, isGatewayError } from '../../client/answers/foreign.ts';
-import type { Answer } from '../../client/http.ts';
+import type { HttpResponse } from '../../client/http.ts';
 
 export type ConformanceFinding = {
   /** `present`: the route is there, but no result of it was seen. `unknown`: the server did not tell. */
@@ -11,7 +11,10 @@ export type ConformanceFinding = {
 };
 
 /** Judges the answer to a valid request. Undefined if it is an error that leaves open whether the route exists. */
-export function judgeResult(endpoint: Endpoint, answer: Answer): ConformanceFinding | undefined {
+export function judgeResult(
+  endpoint: Endpoint,
+  answer: HttpResponse,
+): ConformanceFinding | undefined {
   const { method, path, response, status } = endpoint;
   const body = jsonOf(answer.text);
   if (hasResult(path, answer) && (answer.status < 300 || body !== undefined)) {
@@ -34,7 +37,10 @@ export function judgeResult(endpoint: Endpoint, answer: Answer): ConformanceFind
 }
 
 /** Judges the answer to another, harmless method on the operation's path. Undefined if it does not tell. */
-export function judgeRoute({ method }: Endpoint, answer: Answer): ConformanceFinding | undefined {
+export function judgeRoute(
+  { method }: Endpoint,
+  answer: HttpResponse,
+): ConformanceFinding | undefined {
   const allowed = answer.headers?.allow;
   if (allowed === undefined) return undefined;
   return allowed
@@ -51,7 +57,7 @@ export function judgeRoute({ method }: Endpoint, answer: Answer): ConformanceFin
  */
 export function judgeSilentRoute(
   { method, path, errors }: Endpoint,
-  answer: Answer,
+  answer: HttpResponse,
   namesMethods: boolean,
 ): ConformanceFinding {
   const detail = wordsFor(answer);
@@ -65,12 +71,12 @@ export function judgeSilentRoute(
 }
 
 /** The server or a proxy refused the request before it reached the operation. */
-function isUndecided(answer: Answer): boolean {
+function isUndecided(answer: HttpResponse): boolean {
   const isRedirect = answer.status >= 300 && answer.status < 400;
   return isRedirect || [401, 403, 408, 429].includes(answer.status) || isGatewayError(answer);
 }
 
-function wordsFor(answer: Answer): string {
+function wordsFor(answer: HttpResponse): string {
   const error = errorOf(answer);
   if (error !== undefined) return `${answer.status} ${error.code}`;
   return jsonOf(answer.text) === undefined

@@ -20,7 +20,7 @@ import { inspectCluster } from './inspect.ts';
 import { realClock } from './look.ts';
 import { measureAlert, measureService } from './measure.ts';
 import type { LookOrder } from './next-look.ts';
-import { Progress } from './progress.ts';
+import { ProgressLine } from './progress.ts';
 import { reportOf, withholdAllClear } from './report.ts';
 import { formatSavedFacts, hideSecrets, type SavedFacts, tapSource } from './saved-facts.ts';
 import { formatExamination, formatExaminationJson } from './screen.ts';
@@ -70,9 +70,9 @@ export async function doctor(options: DoctorOptions): Promise<number> {
     return await addDisks({ expectedCluster, named, during: options.during, ...found }, connection);
   };
   const terms = { connection, prometheus: wanted.prometheus, isPatient: request.first };
-  const progress = new Progress(process.stderr);
+  const progress = new ProgressLine(process.stderr);
   const isWatched = !options.json && (request.first || process.stderr.isTTY);
-  const wait: Progress['wait'] = (line, work, isRepeated) =>
+  const wait: ProgressLine['wait'] = (line, work, isRepeated) =>
     isWatched ? progress.wait(line, work, isRepeated) : work;
   const source: Source = {
     look: (order) =>
@@ -123,7 +123,7 @@ export async function doctor(options: DoctorOptions): Promise<number> {
 async function printOpening(
   targets: readonly Target[],
   alert: string | undefined,
-  progress: Progress,
+  progress: ProgressLine,
 ): Promise<Opening | undefined> {
   const sample = await takeFirstSample(targets);
   if (sample === undefined) return undefined;

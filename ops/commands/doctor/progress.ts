@@ -9,7 +9,7 @@ const noticeableMs = 500;
 const longMs = 5_000;
 const eraseLine = '\r\u001b[K';
 
-export class Progress {
+export class ProgressLine {
   readonly #stream: Stream;
   /** The line that is on the terminal now. */
   #line = '';

@@ -16,12 +16,12 @@ export type Wanted =
  * open: in progress. over: complete or failed. absent: no such rebalance yet, also if the queried node lags behind the
  * coordinator.
  */
-export type Progress = 'open' | 'over' | 'absent';
+export type RebalanceStage = 'open' | 'over' | 'absent';
 
 export function progressOf(
   wanted: Wanted,
   { rebalance_id, state }: Pick<Status, 'rebalance_id' | 'state'>,
-): Progress {
+): RebalanceStage {
   if (rebalance_id === null || !fits(wanted, rebalance_id)) return 'absent';
   return state === 'in_progress' || state === 'stuck' ? 'open' : 'over';
 }

@@ -19,7 +19,7 @@ import type { Host } from '../../client/host-file.ts';
 import type { Target } from '../../client/targets.ts';
 
 /** `lacks`: what is still missing. `isBest`: the node itself can do no more about it. `url`: of a node that answers. */
-export type Progress = {
+export type ComebackStatus = {
   readonly lacks?: string;
   readonly isBest?: boolean;
   readonly url?: string;
@@ -33,7 +33,7 @@ export async function readProgress(
   node: string,
   before: ViewRound,
   targets: readonly Target[] = [...before.views, ...before.silent],
-): Promise<Progress> {
+): Promise<ComebackStatus> {
   const look = await lookAtCluster(targets);
   const own = look.views.find((view) => view.node === node);
   const [witness] = selectMajority(look, node);
@@ -91,8 +91,8 @@ export async function awaitComeback(
   before: ViewRound,
   timeoutMs: number,
   oldBoot: string | null,
-): Promise<Progress> {
-  let progress: Progress = { lacks: 'its host is not up again' };
+): Promise<ComebackStatus> {
+  let progress: ComebackStatus = { lacks: 'its host is not up again' };
   let restarts: number | undefined;
   let bestSince: number | undefined;
   const isBack = async (): Promise<boolean> => {

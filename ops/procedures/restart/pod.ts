@@ -5,7 +5,7 @@ import { Failure } from '../../cli/failure.ts';
 import { waitUntil } from '../../cli/wait.ts';
 import type { Pod } from '../../client/kubernetes/objects.ts';
 import type { StatefulSet } from '../../client/kubernetes/stateful-set.ts';
-import { type Progress, readProgress } from './comeback.ts';
+import { type ComebackStatus, readProgress } from './comeback.ts';
 
 /** A pod has a minute to end by itself, before Kubernetes kills it. */
 const replacementMs = 180_000;
@@ -38,8 +38,8 @@ export async function awaitPod(
   node: string,
   before: ViewRound,
   timeoutMs: number,
-): Promise<Progress> {
-  let progress: Progress = {};
+): Promise<ComebackStatus> {
+  let progress: ComebackStatus = {};
   const isBack = async (): Promise<boolean> => {
     progress = await readProgress(node, before, await set.targets());
     return progress.lacks === undefined || progress.isBest === true;

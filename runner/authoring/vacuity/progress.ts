@@ -7,7 +7,7 @@ import type { Io } from '../../system/io.ts';
 
 const erase = '\r\u001b[2K';
 
-export class Progress {
+export class VacuityProgressLine {
   readonly #output: Io['stdout'];
   readonly #isLive: boolean;
   #steps = 0;

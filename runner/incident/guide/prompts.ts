@@ -4,7 +4,7 @@ import { namesSecret } from '../../mask/names.ts';
 import type { StepReport } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
 import { safeLine } from '../../results/report/safe-lines.ts';
-import type { Answer } from '../../system/terminal.ts';
+import type { PromptReply } from '../../system/terminal.ts';
 import { wrapText } from '../live/wrap-text.ts';
 import { type Choice, fullOutputLines, promptLines } from '../screens/screens.ts';
 import type { SessionOptions } from './session-options.ts';
@@ -110,7 +110,7 @@ export class Prompts {
   }
 
   async ask(prompt: string, hidden = false): Promise<string> {
-    const answer: Answer = await this.#options.terminal.ask(prompt, { hidden });
+    const answer: PromptReply = await this.#options.terminal.ask(prompt, { hidden });
     if (answer.kind === 'text') return answer.text;
     throw new Leaving();
   }

@@ -29,7 +29,7 @@ export interface Block {
 
 type Result = EntryOf<'result'>;
 
-export interface Answer {
+export interface JudgedPaste {
   readonly entries: readonly Result[];
   /** How the output differs from what was expected. These may quote a secret, so they are not stored. */
   readonly problems: readonly string[];
@@ -49,7 +49,7 @@ export async function answerWithOutput(
   replay: Replay,
   block: Block,
   pasted: string,
-): Promise<Answer> {
+): Promise<JudgedPaste> {
   if (pasted.length > charactersMax) throw new Error('It is longer than a million characters.');
   const { file, steps } = block;
   const [step] = steps;

@@ -8,12 +8,12 @@ import type { Mismatch, Verdict } from '../../model/verdict.ts';
 import { digestChecks } from '../../page/digests.ts';
 
 /** What the walk needs to go on after a step. */
-export type Answer = Pick<Verdict, 'captured' | 'refusal' | 'noAnswer'> & {
+export type ReplayedVerdict = Pick<Verdict, 'captured' | 'refusal' | 'noAnswer'> & {
   readonly row?: number | undefined;
 };
 
 export type Rejudged =
-  | { readonly kind: 'holds'; readonly answer: Answer }
+  | { readonly kind: 'holds'; readonly answer: ReplayedVerdict }
   /** The recorded output cannot tell. */
   | { readonly kind: 'unknown' }
   | {
@@ -24,7 +24,12 @@ export type Rejudged =
       readonly row?: DecisionRow | undefined;
     };
 
-export function recallAnswer({ row, captured = {}, refusal, noAnswer }: RecordedVisit): Answer {
+export function recallAnswer({
+  row,
+  captured = {},
+  refusal,
+  noAnswer,
+}: RecordedVisit): ReplayedVerdict {
   return { row: row?.index, captured, refusal, noAnswer };
 }
 

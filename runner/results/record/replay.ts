@@ -20,7 +20,7 @@ import { locateRow, type Spot } from '../../run/trace/places.ts';
 import { createProgram } from '../../run/walk.ts';
 import type { Locate } from './edited-pages.ts';
 import { RecalledShell } from './recalled-shell.ts';
-import { type Answer, recallAnswer, rejudgeStep } from './rejudge-step.ts';
+import { type ReplayedVerdict, recallAnswer, rejudgeStep } from './rejudge-step.ts';
 import { ToldToPerson } from './told-to-person.ts';
 
 export interface ReplayedStep {
@@ -191,7 +191,7 @@ class Replayer {
   }
 
   /** Returns undefined if it is not known how the page goes on. */
-  #judge({ file, step }: Position, visit: RecordedVisit): Answer | undefined {
+  #judge({ file, step }: Position, visit: RecordedVisit): ReplayedVerdict | undefined {
     const spot = { file, span: step.span };
     if (visit.command !== digestCommand(step))
       this.#note(spot, `The command of \`${step.id}\` has changed`);
@@ -213,7 +213,7 @@ class Replayer {
   }
 
   /** A program may read a capture from its environment, although no step names it. */
-  #compareCaptures(spot: Spot, { captured = {} }: RecordedVisit, answer: Answer): void {
+  #compareCaptures(spot: Spot, { captured = {} }: RecordedVisit, answer: ReplayedVerdict): void {
     const known = this.#shell.variables;
     const [before, now] = [
       { ...known, ...captured },

@@ -1,7 +1,7 @@
 // Progress of a run with several runbooks, and an estimate of the remaining time.
 import type { RunEvent } from '../../model/event.ts';
 
-export type Progress = Extract<RunEvent, { readonly kind: 'run-progressed' }>;
+export type RunProgressEvent = Extract<RunEvent, { readonly kind: 'run-progressed' }>;
 
 /** Share of the work that must be done before an estimate is possible. */
 const tellingShare = 0.05;
@@ -28,7 +28,7 @@ export class RunProgress {
     this.#finished.add(runbook);
   }
 
-  now(): Progress {
+  now(): RunProgressEvent {
     const runbooks = this.#expected.length;
     const finished = this.#finished.size;
     const remainingMs = this.#remaining();

@@ -5,9 +5,9 @@ import { describeOmission } from '../../results/report/reservations.ts';
 import { randomWord } from '../../system/random-word.ts';
 import type { Ahead, PageSession, StepAnswer } from './page-session.ts';
 
-export type Answer = readonly [text: string, data: Record<string, unknown>];
+export type ToolResult = readonly [text: string, data: Record<string, unknown>];
 
-export function describeAnswer(given: StepAnswer, { gate: { target } }: PageSession): Answer {
+export function describeAnswer(given: StepAnswer, { gate: { target } }: PageSession): ToolResult {
   switch (given.kind) {
     case 'refused':
       return [
@@ -54,7 +54,11 @@ export function describeAnswer(given: StepAnswer, { gate: { target } }: PageSess
   }
 }
 
-function describeRun({ report, ahead, isShellLost }: Extract<StepAnswer, { kind: 'ran' }>): Answer {
+function describeRun({
+  report,
+  ahead,
+  isShellLost,
+}: Extract<StepAnswer, { kind: 'ran' }>): ToolResult {
   const { outcome, reason, warnings, row, byHand, stdout = '', stderr = '' } = report;
   const again = ahead.step?.rows
     ? 'The page does not say what to do about this. Run it again, or show the output to a person.'

@@ -2,7 +2,7 @@
 import type { McpServer } from '@modelcontextprotocol/server';
 import * as z from 'zod';
 import { isHostTrouble, isUserError } from '../../errors.ts';
-import { type Answer, dataOf, describeAnswer, describeNext } from './answers.ts';
+import { dataOf, describeAnswer, describeNext, type ToolResult } from './answers.ts';
 import type { Catalog } from './catalog.ts';
 import { describeStep } from './next-step.ts';
 import type { PageSessions } from './page-sessions.ts';
@@ -174,7 +174,7 @@ function addEnding(server: McpServer, { sessions }: ToolParts): void {
 }
 
 /** An expected error is an answer that the assistant can act on. */
-async function answer(work: () => Promise<Answer>) {
+async function answer(work: () => Promise<ToolResult>) {
   try {
     const [text, structuredContent] = await work();
     return { content: [{ type: 'text' as const, text }], structuredContent };

@@ -13,7 +13,7 @@ import {
   standardTransformersRegistry,
   transformDataFrame,
 } from '@grafana/data';
-import type { Answer, DrawnPanel } from '../drawn.ts';
+import type { DrawnPanel, QueryResult } from '../drawn.ts';
 
 export function fieldConfigOf(panel: DrawnPanel): FieldConfigSource {
   return { defaults: {}, overrides: [], ...panel.fieldConfig };
@@ -22,7 +22,7 @@ export function fieldConfigOf(panel: DrawnPanel): FieldConfigSource {
 /** One frame for each series, or one table for all of them. */
 export async function framesOf(
   panel: DrawnPanel,
-  answers: readonly Answer[],
+  answers: readonly QueryResult[],
   theme: GrafanaTheme2,
 ): Promise<DataFrame[]> {
   const data =
@@ -60,7 +60,7 @@ function transformed(
   });
 }
 
-function seriesOf({ query, series }: Answer): readonly DataFrame[] {
+function seriesOf({ query, series }: QueryResult): readonly DataFrame[] {
   return series.map(({ labels, values }) => {
     const name = (query.legendFormat ?? '').replaceAll(
       /\{\{(\w+)\}\}/g,
@@ -89,7 +89,7 @@ function seriesOf({ query, series }: Answer): readonly DataFrame[] {
 }
 
 /** As Prometheus' data source does it for the format `table`: a column for each label. */
-function tableOf({ query, series }: Answer): DataFrame {
+function tableOf({ query, series }: QueryResult): DataFrame {
   const names = [...new Set(series.flatMap(({ labels }) => Object.keys(labels)))].sort();
   return createDataFrame({
     refId: query.refId,

@@ -6,7 +6,7 @@ import {
   listOpeningLines,
 } from '../../../ops/commands/doctor/evidence/opening.ts';
 import { isConclusive } from '../../../ops/commands/doctor/first-sample.ts';
-import { Progress } from '../../../ops/commands/doctor/progress.ts';
+import { ProgressLine } from '../../../ops/commands/doctor/progress.ts';
 import { formatExamination } from '../../../ops/commands/doctor/screen.ts';
 import { examine, sampleAt, stopNode } from './examination.ts';
 import { healthy } from './facts.ts';
@@ -61,7 +61,7 @@ test.for([
   ([isTTY, expected]) => {
     const written: unknown[] = [];
     const write = (text: string | Uint8Array): boolean => written.push(text) > 0;
-    const progress = new Progress({ isTTY, columns: 80, write });
+    const progress = new ProgressLine({ isTTY, columns: 80, write });
     progress.say('Looking again');
     progress.end();
     expect(written.join('')).toBe(expected);

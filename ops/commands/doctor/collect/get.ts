@@ -1,7 +1,7 @@
 // A GET request whose every outcome is a value.
 import type * as z from 'zod';
 import { describeAnswer } from '../../../client/answers/foreign.ts';
-import { type Answer, type Call, call, NoAnswer } from '../../../client/http.ts';
+import { type Call, call, type HttpResponse, NoAnswer } from '../../../client/http.ts';
 import type { Unchecked } from '../facts.ts';
 import { refusal } from './answers.ts';
 import { parseJson } from './json.ts';
@@ -9,7 +9,7 @@ import { parseJson } from './json.ts';
 /** With less time than this, it was the look that was late, and not the node. */
 const fairTimeoutMs = 1_000;
 
-export type Reply = { readonly answer: Answer | NoAnswer; readonly timeoutMs: number };
+export type Reply = { readonly answer: HttpResponse | NoAnswer; readonly timeoutMs: number };
 
 export async function get(request: Call): Promise<Reply> {
   const answer = await call(request).catch((error: unknown) => {

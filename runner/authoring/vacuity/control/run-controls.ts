@@ -5,7 +5,7 @@ import type { ControlKind } from '../../../model/plan.ts';
 import type { PreparedRuns } from '../../../project/runs/prepare-runs.ts';
 import type { VacuityControl } from '../../../results/report/vacuity-schema.ts';
 import { type Io, wantsColor } from '../../../system/io.ts';
-import { Progress } from '../progress.ts';
+import { VacuityProgressLine } from '../progress.ts';
 import { type ControlVerdict, requireAnswer } from './judge-control.ts';
 import { type PlannedControl, planControls } from './kinds.ts';
 import { hasOutcome } from './plan-control.ts';
@@ -34,7 +34,7 @@ export async function runControls(
   const reuses = reuse ?? prepared.opened.settings.config.reuse;
   await using engine = new Engine({ ...prepared, plans: planned.map(({ plan }) => plan), io });
   const record = reuses && !fresh ? await engine.openRecord() : undefined;
-  const progress = json ? undefined : new Progress(io);
+  const progress = json ? undefined : new VacuityProgressLine(io);
   const controls: Record<ControlKind, VacuityControl[]> = { idle: [], 'hand-over': [] };
   const add = async ({ kind, plan }: PlannedControl, verdict: ControlVerdict) => {
     const control = { scenario: plan.scenario.file, file: plan.runbook.file, ...verdict };

@@ -9,7 +9,7 @@ import {
 } from '../../../authoring/vacuity/control/run-controls.ts';
 import { Ledger } from '../../../authoring/vacuity/examine/ledger.ts';
 import { examineRun } from '../../../authoring/vacuity/examine-run.ts';
-import { Progress } from '../../../authoring/vacuity/progress.ts';
+import { VacuityProgressLine } from '../../../authoring/vacuity/progress.ts';
 import { Engine } from '../../../engine/engine.ts';
 import { NothingToDo } from '../../../errors.ts';
 import type { Plan } from '../../../model/plan.ts';
@@ -89,7 +89,7 @@ async function runAndExamine(
     return { plan, lead: { kind: 'nobody', gate, settle } as const };
   });
   const events = engine.runAll(runs, { jobs });
-  const progress = json ? undefined : new Progress(io);
+  const progress = json ? undefined : new VacuityProgressLine(io);
   const color = wantsColor(io.stdout, io.env);
   // Runs finish in the order of their plans.
   const left = [...plans];

@@ -16,14 +16,14 @@ import {
   refuseUnreadable,
   type StoredJournal,
 } from './file.ts';
-import { type Progress, readProgress } from './progress.ts';
+import { type JournalProgress, readProgress } from './progress.ts';
 import { dropReusedNames } from './renamed-parameters.ts';
 import { readSavedShell, type SavedShell } from './replay.ts';
 import { listStepEntries } from './step-entries.ts';
 import { readStepStatuses } from './step-history.ts';
 
 export interface Found extends StoredJournal {
-  readonly progress: Progress;
+  readonly progress: JournalProgress;
   readonly shell: SavedShell;
   /** A new run of Rollback starts from this journal: it takes the variables, and writes a journal of its own. */
   readonly isUndone: boolean;

@@ -4,7 +4,7 @@ import type { Witness } from '../../log/entries.ts';
 import type { Journal } from '../../log/journal.ts';
 import { readStepStatuses } from './step-history.ts';
 
-export interface Progress {
+export interface JournalProgress {
   /** The last process that wrote to the journal. */
   readonly witness: Witness;
   /** The steps that have passed, were skipped, or were left as they are. */
@@ -15,7 +15,7 @@ export interface Progress {
   readonly isComplete: boolean;
 }
 
-export function readProgress(journal: Journal): Progress {
+export function readProgress(journal: Journal): JournalProgress {
   const { start, entries } = journal;
   const witnesses = entries.flatMap((entry) => (entry.kind === 'resume' && entry.witness) || []);
   const statuses = [...readStepStatuses(journal)];
