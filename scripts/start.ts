@@ -1,9 +1,8 @@
 // `npm start`: executes the six core procedures and one incident, builds the site with their verdicts, and serves it.
 
 import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { parseArgs } from 'node:util';
+import { parseArgs, styleText } from 'node:util';
 import { execa } from 'execa';
-import pc from 'picocolors';
 import { docsPath, docsUrl } from '../ops/cli/docs.ts';
 import { buildPublishedSite } from './build-site.ts';
 import { firstScenarios } from './first-scenarios.ts';
@@ -85,15 +84,17 @@ async function serveSite(): Promise<string> {
 
 const { fresh } = readOptions();
 const hosts = process.env['ENGRAM_TEST_HOSTS'] ?? (await quickestHosts());
-console.log(pc.bold(`Executing ${firstScenarios.length} runbooks, each on its own cluster`));
+console.log(
+  styleText('bold', `Executing ${firstScenarios.length} runbooks, each on its own cluster`),
+);
 const code = await runFirstScenarios(hosts, fresh === true);
 // A page that fails is shown on the site, but a refused or interrupted run has nothing to show.
 if (![0, 1, 3].includes(code)) process.exit(code);
-console.log(pc.bold('\nBuilding the site with these results'));
+console.log(styleText('bold', '\nBuilding the site with these results'));
 if (!(await buildSite())) process.exit(3);
 console.log(
   process.stdin.isTTY && process.stdout.isTTY
-    ? `The site is at ${pc.cyan(await serveSite())} until you press Ctrl-C.`
+    ? `The site is at ${styleText('cyan', await serveSite())} until you press Ctrl-C.`
     : `\`npm run preview\` serves the site at http://localhost:4321${docsPath}/status/`,
 );
 process.exitCode = code;

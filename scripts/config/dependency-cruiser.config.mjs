@@ -5,7 +5,7 @@ const folder = (name) => `^${name}/`;
 /** All modules of a folder except its entry point. */
 const behind = (name, entry) => ({ path: folder(name), pathNot: `^${entry}$` });
 
-/** The phases of `runner/`, which share only `model/`, the reader of SQL and the two files below. */
+/** The phases of `runner/`, which share only `model/`, the reader of SQL and the three files below. */
 const phases = [
   'page/parse',
   'page/check',
@@ -19,7 +19,8 @@ const phases = [
   'authoring/update/rewrite',
   'authoring/vacuity/examine',
 ];
-const sharedByPhases = 'model/|page/(?:bash|sql)/|mask/secrets\\.ts$|system/random-word\\.ts$';
+const sharedByPhases =
+  'model/|page/(?:bash|sql)/|mask/secrets\\.ts$|system/(?:colors|random-word)\\.ts$';
 const tools = [
   '@20minutes/s3rver',
   '@axe-core/playwright',

@@ -1,5 +1,5 @@
 // The lines that `npm start` prints while it works.
-import pc from 'picocolors';
+import { styleText } from 'node:util';
 
 /** Shows the seconds on a terminal until `work` ends. It passes a function that prints a line above them. */
 export async function showSeconds<Value>(
@@ -8,7 +8,7 @@ export async function showSeconds<Value>(
   const begin = performance.now();
   const seconds = (): string => formatSeconds(performance.now() - begin);
   const show = (text: string) => process.stdout.isTTY && process.stdout.write(`\r\x1b[2K${text}`);
-  const timer = setInterval(() => show(pc.dim(`  … ${seconds()}`)), 1000);
+  const timer = setInterval(() => show(styleText('dim', `  … ${seconds()}`)), 1000);
   const print = (line: string): void => {
     show('');
     console.log(line);
@@ -28,8 +28,8 @@ const testPoint = /^(not )?ok \d+ - (.*) \(\S+\) # (?:time=([\d.]+)ms|SKIP (.*))
 export function formatResult(tapLine: string): string | undefined {
   const [, not, title, ms, skip] = testPoint.exec(tapLine) ?? [];
   if (title === undefined) return undefined;
-  if (skip !== undefined) return `${pc.yellow('-')} ${title}  ${skip}`;
-  return `${not ? pc.red('✗') : pc.green('✓')} ${title}  ${pc.dim(formatSeconds(Number(ms)))}`;
+  if (skip !== undefined) return `${styleText('yellow', '-')} ${title}  ${skip}`;
+  return `${not ? styleText('red', '✗') : styleText('green', '✓')} ${title}  ${styleText('dim', formatSeconds(Number(ms)))}`;
 }
 
 function formatSeconds(ms: number): string {

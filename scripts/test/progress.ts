@@ -1,5 +1,5 @@
 // The line of a stage: its progress while it runs on a terminal, then its result.
-import pc from 'picocolors';
+import { styleText } from 'node:util';
 import type { Count, OnResult } from './count.ts';
 
 /** `size`: how many results `run` will report. A failure is named as soon as it is known. */
@@ -15,18 +15,24 @@ export async function showStage(
   const name = title.padEnd(27);
   let done = 0;
   const timer = setInterval(
-    () => write(pc.dim(`… ${name} ${done} of ${size} done, ${time()}${isLive ? '' : '\n'}`)),
+    () =>
+      write(styleText('dim', `… ${name} ${done} of ${size} done, ${time()}${isLive ? '' : '\n'}`)),
     isLive ? 1000 : 120_000,
   );
   const count = await run((id, { failed }) => {
     done += 1;
-    if (failed > 0 && size > 1) write(`  ${pc.red('✗')} ${id}\n`);
+    if (failed > 0 && size > 1) write(`  ${styleText('red', '✗')} ${id}\n`);
   }).finally(() => clearInterval(timer));
   const { passed, failed, leftOut = [] } = count;
-  const mark = failed > 0 ? pc.red('✗') : passed > 0 ? pc.green('✓') : pc.yellow('-');
+  const mark =
+    failed > 0
+      ? styleText('red', '✗')
+      : passed > 0
+        ? styleText('green', '✓')
+        : styleText('yellow', '-');
   const figures = Object.entries({ passed, failed, 'left out': leftOut.length })
     .flatMap(([what, number]) => (number > 0 ? `${number} ${what}` : []))
     .join(', ');
-  write(`${mark} ${name} ${figures || 'nothing to run'}  ${pc.dim(time())}\n`);
+  write(`${mark} ${name} ${figures || 'nothing to run'}  ${styleText('dim', time())}\n`);
   return count;
 }

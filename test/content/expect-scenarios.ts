@@ -3,12 +3,12 @@ import { mkdir, mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, relative, resolve } from 'node:path';
 import { execa } from 'execa';
-import pc from 'picocolors';
 import { expect } from 'vitest';
 import { clusters } from '../../ops/testbed/state/record.ts';
 import { type RunbookReport, type RunReport, runReportSchema } from '../../runner/index.ts';
 import { findFailedGuard } from '../../runner/model/report.ts';
 import { formatTrouble } from '../../runner/results/report/step-trouble.ts';
+import { createColors } from '../../runner/system/colors.ts';
 import { hostsOf, type Mode, root } from '../ops/support/ops.ts';
 import { processesWith } from '../support/find-processes.ts';
 import { firstSeed } from '../support/seeds.ts';
@@ -85,7 +85,7 @@ export function expectGreen(
 function describeRunbook({ file, scenario, seed, outcome, reason, steps }: RunbookReport): string {
   const path = relative(root, resolve(root, scenario?.file ?? file));
   const head = `${path}${seed === undefined ? '' : ` --seed ${seed}`} ${outcome}: ${reason ?? 'see its steps'}`;
-  const bad = steps.flatMap((step) => formatTrouble(step, pc.createColors(false)));
+  const bad = steps.flatMap((step) => formatTrouble(step, createColors(false)));
   const taken = steps.flatMap(({ id, row }) => (row ? [`${id}: ${row.when} → ${row.action}`] : []));
   // A step whose row says Stop has passed, and only its output tells why.
   const last = steps.findLast(({ row }) => row !== undefined);

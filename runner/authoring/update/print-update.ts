@@ -1,12 +1,12 @@
 // Prints the changes of an update to one page, and what the author has to decide.
 
 import { createTwoFilesPatch } from 'diff';
-import pc from 'picocolors';
 import type { RunbookReport } from '../../model/report.ts';
 import { count } from '../../results/report/format-time.ts';
 import { formatLastOutput } from '../../results/report/last-output.ts';
 import { safeLine } from '../../results/report/safe-lines.ts';
 import { handOverLines } from '../../results/report/scenario-lines.ts';
+import { createColors } from '../../system/colors.ts';
 import type { Decision, UpdateHint } from './rewrite/notes.ts';
 
 export interface PageOutcome {
@@ -29,7 +29,7 @@ export interface PageOutcome {
 }
 
 export function formatPage(page: PageOutcome, color: boolean): string {
-  const paint = pc.createColors(color);
+  const paint = createColors(color);
   const { path, decisions, hints, outdated, refusal } = page;
   const lines = page.refusal === undefined ? formatPatch(page, color) : [];
   if (refusal !== undefined)
@@ -52,7 +52,7 @@ export function formatPage(page: PageOutcome, color: boolean): string {
 
 /** Names the runs that have stopped, and the output that led there. The samples below such a step were not compared. */
 export function formatStops(runbooks: readonly RunbookReport[], color: boolean): string {
-  const { yellow, dim } = pc.createColors(color);
+  const { yellow, dim } = createColors(color);
   const lines = [
     ...handOverLines({ runbooks }).map((line) => `${yellow('stopped for a person')}  ${line}`),
     ...runbooks.filter(hasStopped).flatMap((runbook) => formatLastOutput(runbook).map(dim)),
@@ -73,7 +73,7 @@ function formatPatch(
   color: boolean,
 ): string[] {
   if (before === after) return [];
-  const paint = pc.createColors(color);
+  const paint = createColors(color);
   // Line ends are invisible, so CR LF must not show up as a difference.
   const show = (text: string): string => mask(text.replaceAll('\r\n', '\n'));
   const patch = createTwoFilesPatch(path, path, show(before), show(after), '', '', { context: 2 });
@@ -93,7 +93,7 @@ export function formatTotals(
   pages: readonly PageOutcome[],
   { isWritten, color }: { readonly isWritten: boolean; readonly color: boolean },
 ): string {
-  const paint = pc.createColors(color);
+  const paint = createColors(color);
   const sum = (of: (page: PageOutcome) => number): number =>
     pages.reduce((total, page) => total + of(page), 0);
   const used = pages.filter(({ refusal }) => refusal === undefined);

@@ -1,6 +1,5 @@
 // Runs `runbook guide` for one page, from the caller's options to the exit code.
 
-import pc from 'picocolors';
 import { Engine } from '../../engine/engine.ts';
 import type { Operator } from '../../engine/lead.ts';
 import { maskerOf } from '../../mask/plan-masker.ts';
@@ -10,6 +9,7 @@ import type { Step } from '../../model/runbook.ts';
 import { resolveTarget } from '../../project/config/targets.ts';
 import { rejectUnusedApproval } from '../../project/runs/enforce-policy.ts';
 import { environmentOf } from '../../project/runs/prepare-runs.ts';
+import { createColors } from '../../system/colors.ts';
 import { type Io, wantsColor } from '../../system/io.ts';
 import type { Terminal } from '../../system/terminal.ts';
 import {
@@ -198,7 +198,7 @@ function whatToDo({ handOver }: RunbookReport, prose: Prose, look: ScreenStyle):
 }
 
 function lookOf(terminal: Terminal, io: Io): () => ScreenStyle {
-  const colors = pc.createColors(wantsColor(io.stdout, io.env));
+  const colors = createColors(wantsColor(io.stdout, io.env));
   return () => ({ colors, width: Math.max(40, terminal.columns) });
 }
 

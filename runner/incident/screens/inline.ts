@@ -1,10 +1,8 @@
 // Converts inline Markdown to runs of text with one style each.
 import type { PhrasingContent } from 'mdast';
-import type pc from 'picocolors';
 import { escapeControls } from '../../model/escape-controls.ts';
+import type { Colors } from '../../system/colors.ts';
 import { type Paint, type Run, unbroken } from './wrap.ts';
-
-export type Colors = ReturnType<typeof pc.createColors>;
 
 export function inlineRuns(
   content: readonly PhrasingContent[],
@@ -58,7 +56,7 @@ const longestWhole = 40;
 function code(value: string, colors: Colors, paint: Paint): Run {
   const clear = clean(value);
   const text = clear.length > longestWhole ? clear : clear.replaceAll(' ', unbroken);
-  if (!colors.isColorSupported) return { text: `\`${text}\``, paint };
+  if (!colors.hasColor) return { text: `\`${text}\``, paint };
   return { text, paint: (shown) => paint(colors.cyan(shown)) };
 }
 

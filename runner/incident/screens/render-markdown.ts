@@ -4,7 +4,8 @@ import type { Blockquote, Code, List, ListItem, PhrasingContent, RootContent, Ta
 import type { ContainerDirective } from 'mdast-util-directive';
 import stringWidth from 'string-width';
 import { escapeControls } from '../../model/escape-controls.ts';
-import { type Colors, inlineRuns, plainInline } from './inline.ts';
+import type { Colors } from '../../system/colors.ts';
+import { inlineRuns, plainInline } from './inline.ts';
 import { renderTable } from './table.ts';
 import { wrap } from './wrap.ts';
 

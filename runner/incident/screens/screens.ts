@@ -7,7 +7,7 @@ import type { Expectation } from '../../model/expectation.ts';
 import { isQuestion } from '../../model/question.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
 import { classOf, describeClass, type StepClass } from '../../model/step-class.ts';
-import type { Colors } from './inline.ts';
+import type { Colors } from '../../system/colors.ts';
 import { unbroken, wrap } from './wrap.ts';
 
 export interface ScreenStyle {

@@ -1,11 +1,12 @@
 // Prints diagnostics with their code frames, and a summary.
-import pc from 'picocolors';
+
 import type { Diagnostic, DiagnosticKind } from '../../model/diagnostic.ts';
 import { checkCodes } from '../../page/check/codes.ts';
 import { parseCodes } from '../../page/parse/codes.ts';
 import { planCodes } from '../../plan/codes.ts';
 import { formatDiagnostic } from '../../results/report/code-frame.ts';
 import { count } from '../../results/report/format-time.ts';
+import { createColors } from '../../system/colors.ts';
 import { type Io, type Output, wantsColor } from '../../system/io.ts';
 
 export function countSeverities(diagnostics: readonly Diagnostic[]): {
@@ -63,7 +64,7 @@ export function summarize(
   files: number,
   color: boolean,
 ): string {
-  const { red, yellow, green } = pc.createColors(color);
+  const { red, yellow, green } = createColors(color);
   const { errors, warnings } = countSeverities(diagnostics);
   const found = [
     errors > 0 ? red(count(errors, 'error')) : '',

@@ -1,5 +1,5 @@
 // Formats a plan for a terminal: target, values, and all steps in run order.
-import pc from 'picocolors';
+
 import { describeWhen } from '../../model/decision.ts';
 import { findShellVariable, type Plan, type PlannedPhase } from '../../model/plan.ts';
 import type { PolicyDecision } from '../../model/policy.ts';
@@ -9,6 +9,7 @@ import { classOf, describeClass } from '../../model/step-class.ts';
 import { describeExpectation } from '../../results/report/describe-expectation.ts';
 import { formatTime } from '../../results/report/format-time.ts';
 import { safeLine, safeLines } from '../../results/report/safe-lines.ts';
+import { createColors } from '../../system/colors.ts';
 import { describeLeftOut } from './left-out.ts';
 import type { PlannedValue } from './planned-values.ts';
 
@@ -32,7 +33,7 @@ const phaseTitles: Readonly<Record<PlannedPhase['kind'], string>> = {
 };
 
 export function formatPlan(plan: Plan, { values, decide }: PlanFacts, color: boolean): string {
-  const { bold, dim } = pc.createColors(color);
+  const { bold, dim } = createColors(color);
   const scenario = plan.scenario === undefined ? '' : `  scenario ${safeLine(plan.scenario.title)}`;
   const lines = [
     `${bold(safeLine(plan.runbook.title))}  ${dim(plan.runbook.file)}${scenario}`,

@@ -1,15 +1,15 @@
 // For long runs: one line for each runbook that is executed, details only of what went wrong, and the summary.
 
-import pc from 'picocolors';
 import type { RunEvent } from '../../model/event.ts';
 import type { RunbookReport } from '../../model/report.ts';
+import { type Colors, createColors } from '../../system/colors.ts';
 import { count, formatTime } from './format-time.ts';
 import { formatLastOutput } from './last-output.ts';
 import { hasOwnTrouble, runbookName, stepName } from './name.ts';
 import type { ReportOptions } from './reporter.ts';
 import { safeLine } from './safe-lines.ts';
 import { trailLines } from './scenario-lines.ts';
-import { formatTrouble, type Paint } from './step-trouble.ts';
+import { formatTrouble } from './step-trouble.ts';
 import { formatSummary, mark, markOf } from './summary.ts';
 import { formatProgress, TerminalLines } from './terminal-lines.ts';
 
@@ -17,7 +17,7 @@ export async function* brief(
   events: AsyncIterable<RunEvent>,
   options: ReportOptions,
 ): AsyncIterable<string> {
-  const paint = pc.createColors(options.color);
+  const paint = createColors(options.color);
   const lines = new TerminalLines(options, paint);
   let hasPrinted = false;
   const print = (report: RunbookReport, note: string): string => {
@@ -40,13 +40,13 @@ export async function* brief(
   }
 }
 
-function headline(report: RunbookReport, paint: Paint): string {
+function headline(report: RunbookReport, paint: Colors): string {
   const { steps, durationMs } = report;
   const size = `${count(steps.length, 'step')}, ${formatTime(durationMs)}${report.end ? `, ${report.end.replace('-', ' ')}` : ''}`;
   return `${markOf(report, paint)} ${runbookName(report)}  ${paint.dim(size)}`;
 }
 
-function detailsOf(report: RunbookReport, paint: Paint, width: number): readonly string[] {
+function detailsOf(report: RunbookReport, paint: Colors, width: number): readonly string[] {
   const steps = report.steps.flatMap((step) => {
     const trouble = formatTrouble(step, paint, width).map((line) => `    ${line}`.trimEnd());
     return trouble.length === 0

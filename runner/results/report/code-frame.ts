@@ -1,6 +1,7 @@
 // Formats a diagnostic with the surrounding lines of the page and a marker below the affected text.
-import pc from 'picocolors';
+
 import type { Diagnostic } from '../../model/diagnostic.ts';
+import { createColors } from '../../system/colors.ts';
 import { safeLine } from './safe-lines.ts';
 
 export interface DiagnosticOptions {
@@ -16,7 +17,7 @@ export function formatDiagnostic(
   source: string,
   { color, docs }: DiagnosticOptions,
 ): string {
-  const paint = pc.createColors(color);
+  const paint = createColors(color);
   const { file, span, severity, message, code, hint } = diagnostic;
   const tone = severity === 'error' ? paint.red : paint.yellow;
   const head = `${paint.bold(`${file}:${span.line}:${span.column}`)} ${tone(severity)} ${safeLine(message)}  ${paint.dim(code)}`;

@@ -1,9 +1,9 @@
 // Reporter for the log of a GitHub Actions job: like `pretty`, with successful runbooks folded, and one annotation per
 // failed step, which GitHub shows next to the line of the page.
 
-import pc from 'picocolors';
 import type { RunEvent } from '../../model/event.ts';
 import type { RunbookReport, StepReport } from '../../model/report.ts';
+import { type Colors, createColors } from '../../system/colors.ts';
 import { reportedCases } from './cases.ts';
 import { count, formatTime } from './format-time.ts';
 import { formatLastOutput } from './last-output.ts';
@@ -12,7 +12,7 @@ import type { ReportOptions } from './reporter.ts';
 import { reusedLine } from './reservations.ts';
 import { safeLine } from './safe-lines.ts';
 import { shortenLine, shortenLines, type TextLimits } from './shorten.ts';
-import { formatRow, formatTrouble, type Paint, warningsOf } from './step-trouble.ts';
+import { formatRow, formatTrouble, warningsOf } from './step-trouble.ts';
 import { formatSummary, mark, markOf } from './summary.ts';
 import { annotation, endGroup, group, inert } from './workflow-command.ts';
 
@@ -23,8 +23,8 @@ export async function* github(
   events: AsyncIterable<RunEvent>,
   options: ReportOptions,
 ): AsyncIterable<string> {
-  const paint = pc.createColors(options.color);
-  const plain = pc.createColors(false);
+  const paint = createColors(options.color);
+  const plain = createColors(false);
   for await (const event of events) {
     if (event.kind === 'runbook-finished') yield section(event.report, paint, options);
     if (event.kind === 'runbook-retried') {
@@ -42,7 +42,7 @@ export async function* github(
 }
 
 /** Folded if everything passed, because readers of the log usually look for failures. */
-function section(report: RunbookReport, paint: Paint, { token }: ReportOptions): string {
+function section(report: RunbookReport, paint: Colors, { token }: ReportOptions): string {
   const { outcome, durationMs, steps } = report;
   const { file } = report.scenario ?? report;
   const name = `${markOf(report, paint)} ${runbookName(report)}  ${safeLine(file)}  ${count(steps.length, 'step')}, ${reusedLine(report) ?? formatTime(durationMs)}`;
@@ -63,7 +63,7 @@ function section(report: RunbookReport, paint: Paint, { token }: ReportOptions):
   return `${shown.join('\n')}\n`;
 }
 
-function stepLines(step: StepReport, paint: Paint): readonly string[] {
+function stepLines(step: StepReport, paint: Colors): readonly string[] {
   const { outcome, reason, durationMs, attempts } = step;
   const times = attempts.length > 1 ? `  ${count(attempts.length, 'attempt')}` : '';
   const end =

@@ -1,10 +1,10 @@
 // The default reporter for people: a line per finished step, details of each failure, and a summary.
 
-import pc from 'picocolors';
 import { describeChanges } from '../../model/describe-changes.ts';
 import type { RunEvent } from '../../model/event.ts';
 import type { Plan } from '../../model/plan.ts';
 import type { RunbookReport, StepReport } from '../../model/report.ts';
+import { type Colors, createColors } from '../../system/colors.ts';
 import { EarlyMismatches } from './early-mismatch.ts';
 import { count, formatTime } from './format-time.ts';
 import { formatLastOutput } from './last-output.ts';
@@ -21,7 +21,7 @@ import type { ReportOptions } from './reporter.ts';
 import { reusedLine } from './reservations.ts';
 import { safeLine } from './safe-lines.ts';
 import { shortenLine } from './shorten.ts';
-import { formatRow, formatTrouble, type Paint } from './step-trouble.ts';
+import { formatRow, formatTrouble } from './step-trouble.ts';
 import { formatSummary, mark, markOf } from './summary.ts';
 import { formatProgress, type ProgressEvent, TerminalLines } from './terminal-lines.ts';
 
@@ -37,7 +37,7 @@ export async function* pretty(
 type AttemptEvent = Extract<RunEvent, { readonly kind: 'attempt-finished' }>;
 
 class Lines {
-  readonly #paint: Paint;
+  readonly #paint: Colors;
   readonly #out: TerminalLines;
   readonly #early: EarlyMismatches | undefined;
   #first = true;
@@ -52,7 +52,7 @@ class Lines {
   };
 
   constructor(options: ReportOptions) {
-    this.#paint = pc.createColors(options.color);
+    this.#paint = createColors(options.color);
     this.#out = new TerminalLines(options, this.#paint);
     this.#early = options.showsAttempts ? new EarlyMismatches() : undefined;
   }

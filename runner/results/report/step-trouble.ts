@@ -1,14 +1,13 @@
 // Details of a step that did not pass: place, command, message, difference and other output.
-import pc from 'picocolors';
+
 import type { StepReport } from '../../model/report.ts';
 import type { DiffLine, Mismatch } from '../../model/verdict.ts';
+import { type Colors, createColors } from '../../system/colors.ts';
 import { formatAttempts } from './attempts.ts';
 import { diffText, shortenDiff } from './format-diff.ts';
 import { safeLine, safeLines } from './safe-lines.ts';
 import { fileLimits, screenLimits, shortenLine, shortenLines, type TextLimits } from './shorten.ts';
 import { wrapText } from './wrap.ts';
-
-export type Paint = ReturnType<typeof pc.createColors>;
 
 /** Maximum number of command lines; the page contains the rest. */
 const commandLines = 12;
@@ -18,7 +17,7 @@ const messageLength = 1000;
 /** For a terminal or a log. Empty for a step that passed without a warning or was skipped. Wraps sentences at `width`. */
 export function formatTrouble(
   report: StepReport,
-  paint: Paint,
+  paint: Colors,
   width = Number.POSITIVE_INFINITY,
 ): readonly string[] {
   if (report.outcome === 'skip') return [];
@@ -39,13 +38,13 @@ export function formatTrouble(
 }
 
 /** The row of its decision that the run has followed, if any. */
-export function formatRow({ row }: StepReport, { cyan }: Paint): readonly string[] {
+export function formatRow({ row }: StepReport, { cyan }: Colors): readonly string[] {
   return row === undefined
     ? []
     : [`    ${shortenLine(safeLine(row.when))} → ${cyan(safeLine(row.action))}`];
 }
 
-function formatWarnings(report: StepReport, paint: Paint, width: number): Block {
+function formatWarnings(report: StepReport, paint: Colors, width: number): Block {
   const warnings = warningsOf(report);
   if (warnings.length === 0) return [];
   return [
@@ -62,7 +61,7 @@ export function warningsOf({ warnings = [] }: StepReport): readonly string[] {
 /** Without streams and attempts, for formats that have separate fields for them. */
 export function describeTrouble(report: StepReport): string {
   const blocks = troubleBlocks(report, {
-    paint: pc.createColors(false),
+    paint: createColors(false),
     limits: fileLimits,
     indent: '',
     width: Number.POSITIVE_INFINITY,
@@ -107,7 +106,7 @@ function joinBlocks(blocks: readonly Block[]): readonly string[] {
 }
 
 interface Style {
-  readonly paint: Paint;
+  readonly paint: Colors;
   readonly limits: TextLimits;
   /** Indentation of the lines of a difference. Empty if a viewer colours differences by their first character. */
   readonly indent: string;
@@ -189,7 +188,7 @@ function formatCommand(code: string): Block {
   ];
 }
 
-function tone({ kind }: DiffLine, paint: Paint): (text: string) => string {
+function tone({ kind }: DiffLine, paint: Colors): (text: string) => string {
   const tones = { same: paint.dim, missing: paint.red, unexpected: paint.green, note: paint.dim };
   return tones[kind];
 }

@@ -1,4 +1,5 @@
 // The summary at the end of a run: totals, one line per problem, and suggested next steps.
+
 import {
   type RunbookReport,
   type RunReport,
@@ -6,6 +7,7 @@ import {
   waitsForPerson,
 } from '../../model/report.ts';
 import type { Outcome } from '../../model/verdict.ts';
+import type { Colors } from '../../system/colors.ts';
 import { changeLines } from './change-lines.ts';
 import { count, formatTime } from './format-time.ts';
 import { flakyLines, hasOwnTrouble, runbookName, stepId, variantName } from './name.ts';
@@ -20,7 +22,7 @@ import {
   unprovedLines,
 } from './scenario-lines.ts';
 import { shortenLine } from './shorten.ts';
-import { type Paint, troubleLine, troubleMessage } from './step-trouble.ts';
+import { troubleLine, troubleMessage } from './step-trouble.ts';
 import { wrapText } from './wrap.ts';
 
 /** Maximum number of lines of one kind below the totals. */
@@ -32,7 +34,7 @@ const longestShown = 3;
 
 const marks: Readonly<Record<Outcome, string>> = { pass: '✓', fail: '✗', error: '!', skip: '-' };
 
-export function mark(outcome: Outcome, { green, red, yellow }: Paint): string {
+export function mark(outcome: Outcome, { green, red, yellow }: Colors): string {
   const tones = { pass: green, fail: red, error: red, skip: yellow } as const;
   return tones[outcome](marks[outcome]);
 }
@@ -40,14 +42,14 @@ export function mark(outcome: Outcome, { green, red, yellow }: Paint): string {
 const waitMark = '→';
 
 /** A run that waits for a person has no trouble. */
-export function markOf(runbook: RunbookReport, paint: Paint): string {
+export function markOf(runbook: RunbookReport, paint: Colors): string {
   return waitsForPerson(runbook) ? paint.yellow(waitMark) : mark(runbook.outcome, paint);
 }
 
 /** Several lines without a final newline. */
 export function formatSummary(
   report: RunReport,
-  paint: Paint,
+  paint: Colors,
   width = Number.POSITIVE_INFINITY,
   { isBrief = false } = {},
 ): string {
@@ -87,7 +89,7 @@ export function formatSummary(
   }
 }
 
-function formatLedger(report: RunReport, paint: Paint): string {
+function formatLedger(report: RunReport, paint: Colors): string {
   const { totals, outcome, durationMs, runbooks } = report;
   const waiting = runbooks.filter(waitsForPerson).length;
   const { bold, green, red, yellow, dim } = paint;
@@ -113,7 +115,7 @@ function formatSkipped({ skipReasons }: RunReport): readonly string[] {
   );
 }
 
-function formatFlaky({ runbooks }: RunReport, { cyan }: Paint): readonly string[] {
+function formatFlaky({ runbooks }: RunReport, { cyan }: Colors): readonly string[] {
   return runbooks
     .filter(({ flaky }) => flaky !== undefined)
     .map((runbook) => {
@@ -124,7 +126,7 @@ function formatFlaky({ runbooks }: RunReport, { cyan }: Paint): readonly string[
 }
 
 /** Pages whose stated duration is far from the estimate. */
-function formatEstimates({ runbooks }: RunReport, { cyan }: Paint): readonly string[] {
+function formatEstimates({ runbooks }: RunReport, { cyan }: Colors): readonly string[] {
   return runbooks.flatMap(({ file, estimate }) => {
     if (estimate?.off === undefined) return [];
     const { statedMs, measuredMs, neededMs } = estimate;
@@ -135,7 +137,7 @@ function formatEstimates({ runbooks }: RunReport, { cyan }: Paint): readonly str
 }
 
 /** The longest runbook, which limits the duration of the run even with more parallel jobs. */
-function formatLongest({ runbooks }: RunReport, { cyan, dim }: Paint): readonly string[] {
+function formatLongest({ runbooks }: RunReport, { cyan, dim }: Colors): readonly string[] {
   const executed = runbooks.filter(({ reused }) => reused === undefined);
   if (executed.length < severalRunbooks) return [];
   return executed
@@ -148,7 +150,7 @@ function formatLongest({ runbooks }: RunReport, { cyan, dim }: Paint): readonly 
 }
 
 /** Lists all failures again if the first one may have scrolled off the screen. */
-function formatRecap({ runbooks }: RunReport, paint: Paint, width: number): readonly string[] {
+function formatRecap({ runbooks }: RunReport, paint: Colors, width: number): readonly string[] {
   if (runbooks.length < 2) return [];
   const lines = runbooks.flatMap((runbook) => troubleOf(runbook, paint, width));
   if (lines.length === 0) return [];
@@ -156,7 +158,7 @@ function formatRecap({ runbooks }: RunReport, paint: Paint, width: number): read
   return ['', ...lines.slice(0, listed), ...(rest > 0 ? [`  … ${rest} more`] : [])];
 }
 
-function troubleOf(runbook: RunbookReport, paint: Paint, width: number): readonly string[] {
+function troubleOf(runbook: RunbookReport, paint: Colors, width: number): readonly string[] {
   // A sentence that does not fit is printed on the next line.
   const say = (place: string, length: number, message: string): readonly string[] =>
     length + message.length + 2 <= width

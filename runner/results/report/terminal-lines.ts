@@ -1,9 +1,9 @@
 // Complete lines, and below them on a terminal one line that is overwritten to show progress.
 import type { RunEvent } from '../../model/event.ts';
+import type { Colors } from '../../system/colors.ts';
 import { formatRoughTime } from './format-time.ts';
 import type { ReportOptions } from './reporter.ts';
 import { safeLine } from './safe-lines.ts';
-import type { Paint } from './step-trouble.ts';
 
 /** Clears the current line. */
 const erase = '\r\u001b[2K';
@@ -12,10 +12,10 @@ export class TerminalLines {
   /** Whether the next output is preceded by an empty line. */
   gap = false;
   readonly #options: ReportOptions;
-  readonly #paint: Paint;
+  readonly #paint: Colors;
   #isStatusShown = false;
 
-  constructor(options: ReportOptions, paint: Paint) {
+  constructor(options: ReportOptions, paint: Colors) {
     this.#options = options;
     this.#paint = paint;
   }

@@ -1,15 +1,16 @@
 // Prints the control runs: a line for each, then each scenario that a useless page passes, and the totals.
-import pc from 'picocolors';
+
 import type { ControlKind } from '../../../model/plan.ts';
 import { count } from '../../../results/report/format-time.ts';
 import { safeLine } from '../../../results/report/safe-lines.ts';
 import { shortenLine } from '../../../results/report/shorten.ts';
 import type { VacuityControl, VacuityDocument } from '../../../results/report/vacuity-schema.ts';
+import { createColors } from '../../../system/colors.ts';
 
 const names = { idle: 'control', 'hand-over': 'hand-over control' } as const;
 
 export function formatControl(kind: ControlKind, control: VacuityControl, color: boolean): string {
-  const { bold, dim, green, red, yellow } = pc.createColors(color);
+  const { bold, dim, green, red, yellow } = createColors(color);
   const reason = shortenLine(safeLine(control.reason));
   const [mark, text] = {
     'can-fail': [green('✓'), describeRun(control)],
@@ -31,7 +32,7 @@ export function formatControlFindings(
   controls: readonly VacuityControl[],
   color: boolean,
 ): readonly string[] {
-  const { bold, cyan, dim, red, yellow } = pc.createColors(color);
+  const { bold, cyan, dim, red, yellow } = createColors(color);
   return controls.flatMap(({ result, scenario, line, end, reason, stderr = '' }) => {
     const file = safeLine(scenario);
     if (result === 'vacuous' && end !== undefined) {
@@ -59,7 +60,7 @@ export function formatControlTotals(
   { canFail, vacuous, notExamined, exempt }: NonNullable<VacuityDocument['controlTotals']>,
   color: boolean,
 ): string {
-  const { bold, dim, green, red, yellow } = pc.createColors(color);
+  const { bold, dim, green, red, yellow } = createColors(color);
   const mark = vacuous > 0 ? red('✗') : notExamined > 0 ? yellow('!') : green('✓');
   const good =
     kind === 'idle' ? 'failed without the page' : 'refused the page that prints everything';

@@ -1,11 +1,11 @@
 // `runbook explain`: prints the pages of the documentation, which are included in the package.
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import pc from 'picocolors';
 import { UserError } from '../../../errors.ts';
 import { renderBlocks } from '../../../incident/screens/render-markdown.ts';
 import { closestWord } from '../../../model/closest-word.ts';
 import { parseMarkdown } from '../../../page/parse/markdown.ts';
+import { createColors } from '../../../system/colors.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import { guides } from '../../../system/guides.ts';
 import { type Io, wantsColor } from '../../../system/io.ts';
@@ -65,7 +65,7 @@ function readPage(path: string): Page {
 }
 
 function listGuides(io: Io): string {
-  const { bold, dim } = pc.createColors(wantsColor(io.stdout, io.env));
+  const { bold, dim } = createColors(wantsColor(io.stdout, io.env));
   const width = Math.max(...guides.map((path) => basename(path).length));
   const lines = guides.map((path) => {
     const { description } = readPage(path);
@@ -81,7 +81,7 @@ function show({ title, text }: Page, io: Io): string {
   if (!io.stdout.isTerminal) return markdown;
   const lines = renderBlocks(parseMarkdown(markdown).children, {
     width: Math.min(Math.max(40, io.stdout.columns), widestText),
-    colors: pc.createColors(wantsColor(io.stdout, io.env)),
+    colors: createColors(wantsColor(io.stdout, io.env)),
     steps: new Set(),
     expectations: new Set(),
   });

@@ -1,11 +1,11 @@
 // `runbook init`: creates a first, working runbook.
 import { existsSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import pc from 'picocolors';
 import type { FirstFile } from '../../../authoring/init/first-pages.ts';
 import { scaffoldNightlyCheck } from '../../../authoring/init/nightly-check.ts';
 import { type ScaffoldOptions, scaffold } from '../../../authoring/init/scaffold.ts';
 import { UserError } from '../../../errors.ts';
+import { createColors } from '../../../system/colors.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../../system/io.ts';
 import { createFolder, giveToCaller } from '../../../system/sudo-owner.ts';
@@ -35,7 +35,7 @@ export async function initCommand(
     );
     return exitCodes.pass;
   }
-  const { green, dim, bold } = pc.createColors(wantsColor(io.stdout, io.env));
+  const { green, dim, bold } = createColors(wantsColor(io.stdout, io.env));
   const lines = [
     ...written.map((path) => `${green('wrote')}  ${path}`),
     ...kept.map((path) => `${dim('kept')}   ${path}`),

@@ -1,9 +1,10 @@
 // The result of `runbook judge` for people. Pure.
-import pc from 'picocolors';
+
 import { formatFrame } from '../../../results/report/code-frame.ts';
 import { diffText, shortenDiff } from '../../../results/report/format-diff.ts';
 import { count } from '../../../results/report/format-time.ts';
 import { safeLine } from '../../../results/report/safe-lines.ts';
+import { createColors } from '../../../system/colors.ts';
 import type { Contradiction, JudgeDocument, Reason } from './document.ts';
 
 interface Look {
@@ -26,7 +27,7 @@ export function formatJudgment(document: JudgeDocument, look: Look): string {
 }
 
 function formatContradiction(contradiction: Contradiction, { sources, color }: Look): string {
-  const paint = pc.createColors(color);
+  const paint = createColors(color);
   const { file, span, message, diff, runs } = contradiction;
   return [
     `${paint.bold(`${safeLine(file)}:${span.line}`)} ${paint.red('error')} ${safeLine(message)}`,
@@ -59,7 +60,7 @@ function nameRuns([first = '', ...others]: readonly string[]): string {
 }
 
 function formatConclusion(document: JudgeDocument, { color, paths }: Look): string {
-  const { red, yellow, green } = pc.createColors(color);
+  const { red, yellow, green } = createColors(color);
   const { unchanged, upheld, outdated, contradictions, mustRun, unjudgedRows } = document;
   const counts = `Nothing was executed. Tests: ${unchanged} unchanged, ${upheld} judged again and upheld, ${outdated} outdated.`;
   const command = `\`runbook run ${safeLine(paths.join(' '))} --changed HEAD\``;

@@ -1,11 +1,11 @@
 // `runbook list`: lists all pages, and which of them run.
 
-import pc from 'picocolors';
 import { UserError } from '../../../errors.ts';
 import type { Runbook } from '../../../model/runbook.ts';
 import { onlyTagged, openPages, type PageOptions } from '../../../project/pages/open-pages.ts';
 import { count } from '../../../results/report/format-time.ts';
 import { safeLine } from '../../../results/report/safe-lines.ts';
+import { createColors } from '../../../system/colors.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../../system/io.ts';
 
@@ -106,7 +106,7 @@ function listFacts(page: ListedPage): readonly string[] {
 }
 
 function format(pages: readonly ListedPage[], color: boolean): readonly string[] {
-  const { bold, dim, red } = pc.createColors(color);
+  const { bold, dim, red } = createColors(color);
   const width = Math.max(...pages.map(({ file }) => file.length), 0);
   const lines = pages.map((page) => {
     const facts = listFacts(page);

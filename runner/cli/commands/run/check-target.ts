@@ -1,6 +1,5 @@
 // `runbook run --read-only`: runs what is safe of each page on a target, and records the results without any output.
 import { relative, resolve } from 'node:path';
-import pc from 'picocolors';
 import { Engine } from '../../../engine/engine.ts';
 import { UserError } from '../../../errors.ts';
 import { judgeTogether, PageCheck } from '../../../incident/check/page-check.ts';
@@ -25,6 +24,7 @@ import {
 import { reportRun } from '../../../results/files/report-run.ts';
 import type { RecordedCheck } from '../../../results/record/format.ts';
 import { timestamp } from '../../../run/timestamp.ts';
+import { createColors } from '../../../system/colors.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../../system/io.ts';
 import type { RunCommandOptions } from './action.ts';
@@ -66,7 +66,7 @@ export async function checkTarget(
   await prepareReports(choices, options, io);
   noteOwnOutputs(root, listReportFiles(choices, io.cwd));
   const output = choices.some(({ file }) => file === undefined) ? io.stderr : io.stdout;
-  const paint = pc.createColors(wantsColor(output, io.env));
+  const paint = createColors(wantsColor(output, io.env));
   const startedAt = timestamp();
   const finished = new Map<PageCheck, CheckedPage>();
   const events = runChecks(checks, opened, options, io, async (check, page) => {

@@ -1,4 +1,5 @@
 // What a read-only check prints: a line for each page that has run, the details of its trouble, and a summary. Pure.
+
 import type { CheckFinding } from '../../../incident/check/page-check.ts';
 import type { CheckPlan } from '../../../incident/check/plan-check.ts';
 import { allSteps } from '../../../model/outline.ts';
@@ -7,13 +8,9 @@ import type { WrongPage } from '../../../project/runs/wrong-pages.ts';
 import { count } from '../../../results/report/format-time.ts';
 import { safeLine } from '../../../results/report/safe-lines.ts';
 import { screenLimits, shortenLine } from '../../../results/report/shorten.ts';
-import {
-  formatStream,
-  formatTrouble,
-  type Paint,
-  troubleLine,
-} from '../../../results/report/step-trouble.ts';
+import { formatStream, formatTrouble, troubleLine } from '../../../results/report/step-trouble.ts';
 import { isBad, mark } from '../../../results/report/summary.ts';
+import type { Colors } from '../../../system/colors.ts';
 
 export interface CheckedPage extends CheckFinding {
   readonly planned: CheckPlan;
@@ -29,7 +26,7 @@ const outcomes = {
   unclear: 'error',
 } as const;
 
-export function formatPage(page: CheckedPage, paint: Paint): string {
+export function formatPage(page: CheckedPage, paint: Colors): string {
   const { planned, report, result, step, ran, unproved } = page;
   const { runbook } = planned.plan;
   const figures = `${ran} of ${count(allSteps(runbook).length, 'step')} ran as written`;

@@ -1,6 +1,6 @@
 // Prints the result of `runbook vacuity`: a line per run, then each assertion that cannot fail with its place on the
 // page, the assertions that could not be examined, and the totals.
-import pc from 'picocolors';
+
 import {
   formatControlFindings,
   formatControlTotals,
@@ -13,12 +13,13 @@ import { planName, surroundings } from '../../../results/report/name.ts';
 import { safeLine } from '../../../results/report/safe-lines.ts';
 import { shortenLine } from '../../../results/report/shorten.ts';
 import type { VacuityAssertion, VacuityDocument } from '../../../results/report/vacuity-schema.ts';
+import { createColors } from '../../../system/colors.ts';
 
 /** Longest list of one kind. Further entries are only counted. */
 const listed = 20;
 
 export function formatRun(plan: Plan, tally: RunTally, color: boolean): string {
-  const { bold, dim, green, red, yellow } = pc.createColors(color);
+  const { bold, dim, green, red, yellow } = createColors(color);
   const mark = tally.vacuous > 0 ? red('✗') : tally['not-examined'] > 0 ? yellow('!') : green('✓');
   const list = [
     tally.vacuous > 0 ? red(`${tally.vacuous} vacuous`) : '',
@@ -55,7 +56,7 @@ export function formatFindings(
 }
 
 function formatVacuous(assertion: VacuityAssertion, source: string, color: boolean): string {
-  const { bold, cyan, dim, red } = pc.createColors(color);
+  const { bold, cyan, dim, red } = createColors(color);
   const { file, span, step, reason = '', hint = '' } = assertion;
   const message = `Unexpected assertion that cannot fail: ${reason}`;
   return [
@@ -67,7 +68,7 @@ function formatVacuous(assertion: VacuityAssertion, source: string, color: boole
 
 /** Groups the assertions of a step that did not pass, because they share one reason. */
 function formatUnknown(assertions: readonly VacuityAssertion[], color: boolean): readonly string[] {
-  const { cyan, yellow } = pc.createColors(color);
+  const { cyan, yellow } = createColors(color);
   const groups = new Map<string, VacuityAssertion[]>();
   for (const one of assertions) {
     const key = [one.file, one.step, one.reason].join('\0');
@@ -88,7 +89,7 @@ function formatLedger(
   { totals, outcome, durationMs, runbooks }: VacuityDocument,
   color: boolean,
 ): string {
-  const { bold, dim, green, red, yellow } = pc.createColors(color);
+  const { bold, dim, green, red, yellow } = createColors(color);
   const { vacuous, notExamined, canFail } = totals;
   const mark = { pass: green('✓'), fail: red('✗'), error: yellow('!') }[outcome];
   const list = [

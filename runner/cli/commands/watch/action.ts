@@ -1,6 +1,5 @@
 // `runbook watch`: reruns pages when they change, one round at a time.
 import { relative } from 'node:path';
-import pc from 'picocolors';
 import {
   type ChangeSource,
   pollFolders,
@@ -27,6 +26,7 @@ import { resolveTarget } from '../../../project/config/targets.ts';
 import { collectFiles } from '../../../project/pages/collect-files.ts';
 import { openPages } from '../../../project/pages/open-pages.ts';
 import { safeLine } from '../../../results/report/safe-lines.ts';
+import { createColors } from '../../../system/colors.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import { type Io, isLive, wantsColor } from '../../../system/io.ts';
 import { PageStatuses } from './page-statuses.ts';
@@ -155,7 +155,7 @@ class Watch {
 
   async #reportChanges(changes: ReadonlyMap<string, ChangeKind>): Promise<void> {
     const { io } = this.#request;
-    const { dim } = pc.createColors(wantsColor(io.stdout, io.env));
+    const { dim } = createColors(wantsColor(io.stdout, io.env));
     // The status line is preceded by an empty line already.
     const gap = (await this.#clearLine()) ? '' : '\n';
     const lines = [...changes].map(
@@ -169,7 +169,7 @@ class Watch {
   async #showLine(): Promise<void> {
     const { io } = this.#request;
     const line = this.#statuses.line();
-    const { dim } = pc.createColors(wantsColor(io.stdout, io.env));
+    const { dim } = createColors(wantsColor(io.stdout, io.env));
     if (!isLive(io.stdout, io.env)) return await io.stdout.write(`\n${line}\n`);
     this.#isLineShown = true;
     await io.stdout.write(`\n${dim(line.slice(0, Math.max(io.stdout.columns - 1, 10)))}`);

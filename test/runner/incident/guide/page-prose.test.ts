@@ -1,7 +1,7 @@
-import pc from 'picocolors';
 import { describe, expect, test } from 'vitest';
 import { type PageProse, readPageProse } from '../../../../runner/incident/screens/page-prose.ts';
 import { parseProse } from '../../../../runner/incident/screens/parse-prose.ts';
+import { createColors } from '../../../../runner/system/colors.ts';
 
 /** `@a` on a line of its own is a step, `@!a` one of a remedy. */
 function read(page: string): { readonly prose: PageProse; readonly at: (name: string) => number } {
@@ -10,7 +10,7 @@ function read(page: string): { readonly prose: PageProse; readonly at: (name: st
   const fences = lines.flatMap((line, index) => (line.startsWith('```bash') ? [index + 1] : []));
   const prose = readPageProse(parseProse(source), {
     width: 40,
-    colors: pc.createColors(false),
+    colors: createColors(false),
     steps: new Set(fences),
     expectations: new Set(),
     asides: new Set(fences.filter((line) => lines[line - 1]?.includes('!'))),

@@ -1,5 +1,4 @@
 import * as fc from 'fast-check';
-import pc from 'picocolors';
 import stringWidth from 'string-width';
 import { describe, expect, test } from 'vitest';
 import { parseProse } from '../../../../runner/incident/screens/parse-prose.ts';
@@ -8,11 +7,12 @@ import {
   renderBlocks,
 } from '../../../../runner/incident/screens/render-markdown.ts';
 import { escapeControls } from '../../../../runner/model/escape-controls.ts';
+import { createColors } from '../../../../runner/system/colors.ts';
 
 function render(markdown: string, width = 40, steps: readonly number[] = []): readonly Rendered[] {
   return renderBlocks(parseProse(markdown).children, {
     width,
-    colors: pc.createColors(false),
+    colors: createColors(false),
     steps: new Set(steps),
     expectations: new Set(),
   });

@@ -1,13 +1,14 @@
 // CRLF ends a line of output. Any other carriage return could hide text, and is shown.
-import pc from 'picocolors';
+
 import { expect, test } from 'vitest';
 import { outputLines } from '../../../../runner/incident/screens/screens.ts';
 import { safeLines } from '../../../../runner/results/report/safe-lines.ts';
+import { createColors } from '../../../../runner/system/colors.ts';
 
 const output = 'role:primary\r\nbad\rgood\r\n';
 
 test('the guide shows no carriage return at the end of a line', () => {
-  const look = { colors: pc.createColors(false), width: 80 };
+  const look = { colors: createColors(false), width: 80 };
   expect(outputLines(output, '', look)).toEqual(['    role:primary', '    bad\\rgood']);
 });
 

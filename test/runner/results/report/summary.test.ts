@@ -1,9 +1,9 @@
-import pc from 'picocolors';
 import { expect, test } from 'vitest';
 import { formatSummary } from '../../../../runner/results/report/summary.ts';
+import { createColors } from '../../../../runner/system/colors.ts';
 import { mainPath, report } from './sample-report.ts';
 
-const paint = pc.createColors(false);
+const paint = createColors(false);
 
 function summaryOf(...seconds: readonly number[]): string {
   const runbooks = seconds.map((length, index) => ({
