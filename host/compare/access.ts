@@ -1,13 +1,5 @@
 // Changes of owners, modes and attributes.
-import {
-  type Change,
-  escapePattern,
-  formatDiff,
-  groupBy,
-  planSwap,
-  quoteWords,
-  ties,
-} from '../model/change.ts';
+import { type Change, formatDiff, groupBy, planSwap, quoteWords, ties } from '../model/change.ts';
 import { deniedError } from '../model/directives.ts';
 import { maskLine } from '../model/mask.ts';
 import { type FileEntry, listFacts } from '../model/snapshot.ts';
@@ -123,7 +115,7 @@ function hasSameAccount(context: Context): boolean {
 /** Some programs refuse a path that is open to others, so a change can matter although the account keeps its rights. */
 function listAccessClues(context: Context, group: Group): readonly (string | RegExp)[] {
   // The path itself, and not one below it.
-  const named = group.map(({ path }) => new RegExp(`${escapePattern(path)}/?(?!\\.?[\\w/-])`));
+  const named = group.map(({ path }) => new RegExp(`${RegExp.escape(path)}/?(?!\\.?[\\w/-])`));
   const [first] = group;
   if (locksOut(context, first)) return [first.path, deniedError, ...named];
   return context.used.includes(first.path) ? [tooOpenError, ...named] : named;

@@ -1,13 +1,6 @@
 // Changes in the files that the service or systemd reads for it: one for each setting, or family of settings.
 import { posix } from 'node:path';
-import {
-  type Change,
-  escapePattern,
-  mentions,
-  planWrite,
-  quoteWords,
-  ties,
-} from '../model/change.ts';
+import { type Change, mentions, planWrite, quoteWords, ties } from '../model/change.ts';
 import { maskLine } from '../model/mask.ts';
 import type { FileEntry } from '../model/snapshot.ts';
 import type { Context } from './context.ts';
@@ -51,7 +44,7 @@ function removesWildcardAddress(edits: readonly Edit[]): boolean {
 
 /** Parsers often name only the line, as in `db.toml:12` or `line 12 of db.toml`. */
 function listLineClues({ path, edits }: EditedFile, group: EditGroup): readonly RegExp[] {
-  const file = escapePattern(posix.basename(path));
+  const file = RegExp.escape(posix.basename(path));
   const clues: RegExp[] = [];
   let line = 1;
   for (const edit of edits.filter((one) => one.edit !== 'removed')) {

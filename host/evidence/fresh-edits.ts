@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import { listCodeLines } from '../compare/context.ts';
 import { findPaths } from '../compare/guards.ts';
 import type { TracedChange } from '../compare/trace.ts';
-import { escapePattern, mentions } from '../model/change.ts';
+import { mentions } from '../model/change.ts';
 import { isSecretPath, maskLine, quoteBytes } from '../model/mask.ts';
 import { rateLine } from '../model/messages.ts';
 import { daySeconds, readProperty } from '../model/snapshot.ts';
@@ -55,7 +55,7 @@ function readText({ path = '' }: TracedChange, { now }: Scene): string {
 /** Returns the line whose number an error gives, or else those whose setting, path or address it names. */
 function listNamedLines(change: TracedChange, scene: Scene, error: string): readonly string[] {
   const text = readText(change, scene);
-  const name = escapePattern(posix.basename(change.path ?? ''));
+  const name = RegExp.escape(posix.basename(change.path ?? ''));
   // `db.conf:12`, `"db.conf", line 12` or `line 12 of /etc/db.conf`
   const place = new RegExp(
     String.raw`${name}["']?(?::|,? (?:at |on )?line )(\d+)|line (\d+) of \S*${name}`,

@@ -1,7 +1,7 @@
 // Holds a service's own settings against what was measured, because many services log nothing when they reach a limit,
 // or when a name that they resolved at their start has moved. The functions are pure.
 import { formatSize } from '../findings/format.ts';
-import { escapePattern, mentions } from '../model/change.ts';
+import { mentions } from '../model/change.ts';
 import { maskLine, quoteBytes, quoteText } from '../model/mask.ts';
 import { countClients } from './capacity.ts';
 import { type Sign, strengths } from './lead.ts';
@@ -64,7 +64,7 @@ export function findMovedNames(scene: Scene, errors: string, names: Names): read
     .filter(([, address = '']) => !known.includes(address) && !mentions(settings, address))
     .flatMap(([, address, port]) =>
       Object.entries(names)
-        .filter(([name]) => new RegExp(`${escapePattern(name)}:${port}\\b`).test(settings))
+        .filter(([name]) => new RegExp(`${RegExp.escape(name)}:${port}\\b`).test(settings))
         .map(([name, addresses]): Sign => {
           const present = addresses.join(', ') || 'no address';
           const text = `The service calls ${address}, but ${name} in its settings now resolves to ${present}`;

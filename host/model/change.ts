@@ -187,12 +187,8 @@ export function groupBy<Item>(
   return groups;
 }
 
-export function escapePattern(text: string): string {
-  return text.replace(/\W/g, '\\$&');
-}
-
 /** Returns whether the text has this as a whole word, name, address or path. */
 export function mentions(text: string, word: string): boolean {
   if (word === '' || !text.includes(word)) return false;
-  return new RegExp(`(?<!\\w)${escapePattern(word)}(?![\\w-])`).test(text);
+  return new RegExp(`(?<!\\w)${RegExp.escape(word)}(?![\\w-])`).test(text);
 }

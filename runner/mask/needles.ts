@@ -1,7 +1,7 @@
 // What is searched for of a secret: its skeleton, plain, in base64 and in hexadecimal, and how much each part gives away.
 
 import { type Skeleton, skeletonsOf } from './skeleton.ts';
-import { literally, shortestPiece } from './spellings.ts';
+import { shortestPiece } from './spellings.ts';
 
 export interface Needle {
   readonly name: string;
@@ -71,8 +71,8 @@ function spell(
     .filter(({ bytes }) => bytes.length >= shortestPiece)
     .map((skeleton) => {
       const { bytes, from, to } = skeleton;
-      const head = literally(text.slice(0, from[0]).slice(-64));
-      const tail = literally(text.slice(to[bytes.length - 1]).slice(0, 64));
+      const head = RegExp.escape(text.slice(0, from[0]).slice(-64));
+      const tail = RegExp.escape(text.slice(to[bytes.length - 1]).slice(0, 64));
       return {
         name,
         bytes,

@@ -27,11 +27,11 @@ function spell(unit: string): string {
   }
   const code = unit.codePointAt(0) ?? 0;
   const spellings = [...(special[unit] ?? []), percent(unit)];
-  if (/\w/.test(unit)) return `(?:${[literally(unit), ...spellings].join('|')})`;
+  if (/\w/.test(unit)) return `(?:${[RegExp.escape(unit), ...spellings].join('|')})`;
   const escapes = [hexEscape(unit), `\\\\{1,4}${octal(code)}`, byteEscapes(unit)];
   // SQL and CSV double their quotes.
   const doubled = /['"]/.test(unit) ? [unit + unit] : [];
-  return `(?:${[...spellings, ...escapes, `\\\\{0,8}${literally(unit)}`, ...doubled].join('|')})`;
+  return `(?:${[...spellings, ...escapes, `\\\\{0,8}${RegExp.escape(unit)}`, ...doubled].join('|')})`;
 }
 
 /** Irregular spellings. Line breaks match both `\n` and `\r\n`, whatever the secret contains. */
@@ -80,8 +80,4 @@ function hex(code: number, digits = 2): string {
 
 function anyCase(digits: string): string {
   return digits.replace(/[a-f]/g, (digit) => `[${digit}${digit.toUpperCase()}]`);
-}
-
-export function literally(text: string): string {
-  return text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
 }

@@ -50,7 +50,7 @@ export function createMatcher(patterns: readonly string[]): (object: string) => 
   const forms = patterns.map((pattern) => {
     if (pattern === 'accounts') return accountFiles;
     if (pattern === 'power') return /^power:/;
-    const text = pattern.replaceAll(/[^\w\s*]/g, '\\$&').replaceAll('*', '[^/]*');
+    const text = pattern.split('*').map(RegExp.escape).join('[^/]*');
     return new RegExp(`^${text}${pattern.endsWith('/') ? '' : '/?$'}`);
   });
   return (object) => forms.some((form) => form.test(object));

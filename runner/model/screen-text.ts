@@ -32,6 +32,5 @@ export function cutFirstScreen(output: string): string {
 /** A name counts only as a whole: `db-1` is in `db-1:7432`, but not in `db-10` or `old-db-1`. */
 export function hasName(text: string, name: string): boolean {
   if (name.trim() === '') return false;
-  const literal = name.replaceAll(/[^\w\s]/g, '\\$&');
-  return new RegExp(`(?<![\\w-])${literal}(?![\\w-])`).test(text);
+  return new RegExp(`(?<![\\w-])${RegExp.escape(name)}(?![\\w-])`).test(text);
 }

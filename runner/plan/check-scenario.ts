@@ -228,9 +228,6 @@ function isOwnLocal(name: string, { code }: Step): boolean {
 }
 
 function hasWords(text: string, words: string): boolean {
-  const form = words
-    .trim()
-    .replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')
-    .replaceAll(/\s+/g, '\\s+');
+  const form = words.trim().split(/\s+/).map(RegExp.escape).join('\\s+');
   return new RegExp(`(?<![\\w-])${form}(?![\\w-])`).test(text);
 }

@@ -90,7 +90,7 @@ const reasons = ({ runbooks }: RunReport): readonly string[] =>
 
 /** `…` stands for what differs from run to run. */
 function shows(below: string): RegExp {
-  const parts = below.split('…').map((part) => part.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
+  const parts = below.split('…').map(RegExp.escape);
   return new RegExp(`^${parts.join('\\S+')}$`);
 }
 

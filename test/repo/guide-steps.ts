@@ -30,7 +30,7 @@ export function guideSteps(markdown: string): readonly GuideStep[] {
 function shows(printed: string): RegExp {
   const lines = printed.split('\n').map((line) => {
     if (line === '…') return '(?:.*\\n)*?';
-    const parts = line.split('…').map((part) => part.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
+    const parts = line.split('…').map(RegExp.escape);
     return `${parts.join('.*')}\\n`;
   });
   return new RegExp(`^${lines.slice(0, -1).join('')}$`);

@@ -65,7 +65,7 @@ function listCuts(output: string, captured: readonly string[]): readonly string[
 }
 
 function findWord(word: string): RegExp {
-  return new RegExp(`(?<![\\w-])${word.replaceAll(/[^\w\s]/g, '\\$&')}(?![\\w-])`, 'g');
+  return new RegExp(`(?<![\\w-])${RegExp.escape(word)}(?![\\w-])`, 'g');
 }
 
 export function replaceWord(output: string, word: string, other: string): string {

@@ -6,7 +6,7 @@ export function* unknownAlert({ runbook, lines, alerts }: CheckedPage): Iterable
   const begin = lines.findIndex((text) => /^\s+alerts:/.test(text));
   for (const name of runbook.runbook?.alerts ?? []) {
     if (alerts.has(name)) continue;
-    const named = new RegExp(`(?<![\\w-])${name.replaceAll(/\W/g, '\\$&')}(?![\\w-])`);
+    const named = new RegExp(`(?<![\\w-])${RegExp.escape(name)}(?![\\w-])`);
     const index = lines.findIndex((text, at) => at >= begin && named.test(text));
     const column = (lines[index]?.search(named) ?? 0) + 1;
     const line = index + 1;

@@ -84,8 +84,7 @@ class Finder {
 
 /** Returns the first place in the snippet where the word stands as a whole, or else the snippet's first line. */
 function locate({ span }: Snippet, lines: readonly string[], word: string): Violation['span'] {
-  const literal = word.replaceAll(/[^\w\s]/g, '\\$&');
-  const pattern = new RegExp(`(?<![\\w-])${literal}(?![\\w-])`);
+  const pattern = new RegExp(`(?<![\\w-])${RegExp.escape(word)}(?![\\w-])`);
   for (let line = span.line; line <= span.endLine; line++) {
     const from = line === span.line ? span.column - 1 : 0;
     const at = (lines[line - 1] ?? '').slice(from).search(pattern);
