@@ -29,13 +29,9 @@ type Dispute = {
 
 /** One conflict for each pair of nodes that disagree, sorted by their ids. */
 export function listConflicts(space: SpaceId, patterns: readonly Pattern[]): readonly Conflict[] {
-  const disputes = new Map<string, Dispute[]>();
-  for (const pattern of patterns) {
-    for (const dispute of disputesOf(pattern)) {
-      const key = JSON.stringify([dispute.left.by, dispute.right.by]);
-      disputes.set(key, [...(disputes.get(key) ?? []), dispute]);
-    }
-  }
+  const disputes = Map.groupBy(patterns.flatMap(disputesOf), ({ left, right }) =>
+    JSON.stringify([left.by, right.by]),
+  );
   const counts = countByAuthor(patterns);
   return [...disputes]
     .sort(([left], [right]) => compareIds(left, right))

@@ -174,17 +174,12 @@ export function reverseDiff(diff: readonly string[]): readonly string[] {
   return formatDiff(pickSide('+ '), pickSide('- '));
 }
 
+/** Groups as `Map.groupBy` does, with a type that says that no group is empty. */
 export function groupBy<Item>(
   items: readonly Item[],
   findKey: (item: Item) => string,
 ): ReadonlyMap<string, readonly [Item, ...Item[]]> {
-  const groups = new Map<string, [Item, ...Item[]]>();
-  for (const item of items) {
-    const key = findKey(item);
-    if (groups.has(key)) groups.get(key)?.push(item);
-    else groups.set(key, [item]);
-  }
-  return groups;
+  return Map.groupBy(items, findKey) as Map<string, [Item, ...Item[]]>;
 }
 
 /** Returns whether the text has this as a whole word, name, address or path. */

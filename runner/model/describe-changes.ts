@@ -19,11 +19,7 @@ export function shortenChanges(changes: readonly AuditedChange[]): readonly Audi
 
 /** Hosts with the same change share its lines. */
 export function describeChanges(changes: readonly AuditedChange[]): readonly string[] {
-  const groups = new Map<string, AuditedChange[]>();
-  for (const change of changes) {
-    const key = JSON.stringify([change.object, change.diff]);
-    groups.set(key, [...(groups.get(key) ?? []), change]);
-  }
+  const groups = Map.groupBy(changes, ({ object, diff }) => JSON.stringify([object, diff]));
   return [...groups.values()].flatMap((same) => [
     `${same[0]?.object} on ${[...new Set(same.map(({ host }) => host))].join(', ')}`,
     ...(same[0]?.diff ?? []).map((line) => `  ${line}`),

@@ -186,11 +186,7 @@ function describeObject(object: Finding['object']): string {
 
 /** One line for what has the same reason on several nodes. */
 function uncheckedLines(unchecked: readonly Unchecked[]): readonly string[] {
-  const groups = new Map<string, readonly Unchecked[]>();
-  for (const one of unchecked) {
-    const key = `${one.what}\n${one.why}`;
-    groups.set(key, [...(groups.get(key) ?? []), one]);
-  }
+  const groups = Map.groupBy(unchecked, ({ what, why }) => `${what}\n${why}`);
   return [...groups.values()].map((group) => {
     const nodes = group.flatMap(({ node }) => node ?? []);
     const where = nodes.length === 0 ? '' : ` of ${list(nodes)}`;

@@ -36,10 +36,9 @@ export function groupByHistory({
     const isOwn = history?.cluster && history.cluster === (expectedCluster ?? history.cluster);
     return isOwn ? { node, ...history } : [];
   });
-  const groups = new Map<string, readonly NodeFacts[]>();
-  for (const { node, epoch, recovery } of known.toSorted((a, b) => b.epoch - a.epoch))
-    groups.set(`${epoch}-${recovery}`, [...(groups.get(`${epoch}-${recovery}`) ?? []), node]);
-  return [...groups.values()];
+  const newestFirst = known.toSorted((a, b) => b.epoch - a.epoch);
+  const groups = Map.groupBy(newestFirst, ({ epoch, recovery }) => `${epoch}-${recovery}`);
+  return [...groups.values()].map((group) => group.map(({ node }) => node));
 }
 
 /** A restore under a maintenance mark is the business of the person who has set it. */

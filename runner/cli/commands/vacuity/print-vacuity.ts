@@ -69,11 +69,9 @@ function formatVacuous(assertion: VacuityAssertion, source: string, color: boole
 /** Groups the assertions of a step that did not pass, because they share one reason. */
 function formatUnknown(assertions: readonly VacuityAssertion[], color: boolean): readonly string[] {
   const { cyan, yellow } = createColors(color);
-  const groups = new Map<string, VacuityAssertion[]>();
-  for (const one of assertions) {
-    const key = [one.file, one.step, one.reason].join('\0');
-    groups.set(key, [...(groups.get(key) ?? []), one]);
-  }
+  const groups = Map.groupBy(assertions, ({ file, step, reason }) =>
+    [file, step, reason].join('\0'),
+  );
   const lines = [...groups.values()].flatMap(([first, ...more]) => {
     if (first === undefined) return [];
     const { file, span, step, reason = '' } = first;
