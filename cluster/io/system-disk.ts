@@ -149,12 +149,8 @@ async function withHandle<Value>(
   flags: string,
   use: (handle: FileHandle) => Promise<Value>,
 ): Promise<Value> {
-  const handle = await open(path, flags);
-  try {
-    return await use(handle);
-  } finally {
-    await handle.close();
-  }
+  await using handle = await open(path, flags);
+  return await use(handle);
 }
 
 /** For look-ups where *not there* is an answer and everything else is an error. */

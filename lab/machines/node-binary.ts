@@ -3,9 +3,8 @@ import {
   chmodSync,
   copyFileSync,
   existsSync,
-  mkdtempSync,
+  mkdtempDisposableSync,
   renameSync,
-  rmSync,
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
@@ -21,19 +20,15 @@ export async function provideNode(folder: string, debian: string): Promise<strin
   const version = isOwn ? process.versions.node : downloadedVersion;
   const kept = join(folder, `node-v${version}-${process.arch}`);
   if ([kept, `${kept}.LICENSE`].every(existsSync) && (await runsOn(debian, kept))) return kept;
-  const draft = mkdtempSync(`${kept}.`);
-  try {
-    if (isOwn) {
-      copyFileSync(process.execPath, join(draft, 'node'));
-      writeFileSync(join(draft, 'LICENSE'), readNodeLicense());
-    } else await downloadNode(draft);
-    chmodSync(join(draft, 'node'), 0o755);
-    renameSync(join(draft, 'LICENSE'), `${kept}.LICENSE`);
-    renameSync(join(draft, 'node'), kept);
-    return kept;
-  } finally {
-    rmSync(draft, { recursive: true });
-  }
+  using draft = mkdtempDisposableSync(`${kept}.`);
+  if (isOwn) {
+    copyFileSync(process.execPath, join(draft.path, 'node'));
+    writeFileSync(join(draft.path, 'LICENSE'), readNodeLicense());
+  } else await downloadNode(draft.path);
+  chmodSync(join(draft.path, 'node'), 0o755);
+  renameSync(join(draft.path, 'LICENSE'), `${kept}.LICENSE`);
+  renameSync(join(draft.path, 'node'), kept);
+  return kept;
 }
 
 async function runsOn(debian: string, node: string): Promise<boolean> {

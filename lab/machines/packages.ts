@@ -1,5 +1,5 @@
 // A read-only layer with more packages, on top of the Debian layer. It is built once and cached.
-import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join } from 'node:path';
 import { scriptPath } from '../location.ts';
 import { digestFile } from '../system/digest.ts';
@@ -42,24 +42,20 @@ export async function providePackages(
     '--pid',
     '--kill-child',
   ];
-  const local = mkdtempSync(`${target}.local-`);
-  try {
-    mkdirSync(local + localFolder, { recursive: true });
-    for (const [index, each] of packages.entries())
-      if (isAbsolute(each)) copyFileSync(each, local + wanted[index]);
-    const args = [`${debian}:${local}`, target, '--allow-downgrades', ...wanted];
-    const { failed, stdout, stderr } = await attempt([...alone, 'sh', script, ...args], {
-      timeoutMs: 1_800_000,
-    });
-    if (!failed) return [target, debian];
-    throw new LabError(
-      'image-failed',
-      `Could not install ${packages.join(', ')}`,
-      explainFailure(stdout, stderr),
-    );
-  } finally {
-    rmSync(local, { recursive: true, force: true });
-  }
+  using local = mkdtempDisposableSync(`${target}.local-`);
+  mkdirSync(local.path + localFolder, { recursive: true });
+  for (const [index, each] of packages.entries())
+    if (isAbsolute(each)) copyFileSync(each, local.path + wanted[index]);
+  const args = [`${debian}:${local.path}`, target, '--allow-downgrades', ...wanted];
+  const { failed, stdout, stderr } = await attempt([...alone, 'sh', script, ...args], {
+    timeoutMs: 1_800_000,
+  });
+  if (!failed) return [target, debian];
+  throw new LabError(
+    'image-failed',
+    `Could not install ${packages.join(', ')}`,
+    explainFailure(stdout, stderr),
+  );
 }
 
 function explainFailure(stdout: string, stderr: string): readonly string[] {

@@ -1,5 +1,5 @@
 // Detects whether this system can run test machines, by trying as much as is quick.
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempDisposableSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   adviseContainer,
@@ -48,17 +48,13 @@ export async function probeMachines(
 }
 
 async function tryMachine(home: string, variable: string): Promise<string | undefined> {
-  const folder = mkdtempSync(join(home, '.trial-'));
-  try {
-    const args = ['unshare', '--mount', '--net', 'sh', '-ec', trial, 'sh', folder];
-    const { failed, exitCode, stderr } = await attempt(args, { timeoutMs });
-    if (!failed) return undefined;
-    if (exitCode === exitCodes.groups)
-      return 'the control groups are read-only: a container needs `--privileged`, and without root also cgroup v2 and a login session of systemd';
-    const error = stderr.trim().split('\n')[0] || `the trial ended with ${exitCode}`;
-    if (exitCode !== exitCodes.disk) return `${error}; a container needs \`--privileged\``;
-    return describeUnfitFolder(home, variable, isOnOverlay(home) ? undefined : error);
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  using folder = mkdtempDisposableSync(join(home, '.trial-'));
+  const args = ['unshare', '--mount', '--net', 'sh', '-ec', trial, 'sh', folder.path];
+  const { failed, exitCode, stderr } = await attempt(args, { timeoutMs });
+  if (!failed) return undefined;
+  if (exitCode === exitCodes.groups)
+    return 'the control groups are read-only: a container needs `--privileged`, and without root also cgroup v2 and a login session of systemd';
+  const error = stderr.trim().split('\n')[0] || `the trial ended with ${exitCode}`;
+  if (exitCode !== exitCodes.disk) return `${error}; a container needs \`--privileged\``;
+  return describeUnfitFolder(home, variable, isOnOverlay(home) ? undefined : error);
 }

@@ -62,16 +62,12 @@ async function fillReserve(dataRoot: string, limit: number): Promise<void> {
   });
   for (let number = 0; held === 0 && number < inodes; number += 1)
     await writeFile(`${folder}/inode-${number}`, '', { mode: 0o600 });
-  const file = await open(`${folder}/space`, 'a', 0o600);
-  try {
-    if (wanted < held) await file.truncate(wanted);
-    // Zeros would be compressed. Small syncs do not hold up those of the log.
-    for (let at = held; at < wanted; at += leastBytes) {
-      await file.appendFile(randomBytes(Math.min(leastBytes, wanted - at)));
-      await file.datasync();
-    }
-  } finally {
-    await file.close();
+  await using file = await open(`${folder}/space`, 'a', 0o600);
+  if (wanted < held) await file.truncate(wanted);
+  // Zeros would be compressed. Small syncs do not hold up those of the log.
+  for (let at = held; at < wanted; at += leastBytes) {
+    await file.appendFile(randomBytes(Math.min(leastBytes, wanted - at)));
+    await file.datasync();
   }
 }
 

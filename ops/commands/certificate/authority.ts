@@ -1,6 +1,6 @@
 // The certificate authority on the operator's host.
 import { createPrivateKey, randomBytes, type X509Certificate } from 'node:crypto';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Failure, Refusal } from '../../cli/failure.ts';
@@ -40,21 +40,18 @@ export async function signRequest(
   request: string,
   names: readonly string[],
 ): Promise<string> {
-  const folder = mkdtempSync(join(tmpdir(), 'engram-ops-'));
-  try {
-    writeFileSync(join(folder, 'ca.pem'), certificate.toString());
-    writeFileSync(join(folder, 'names'), `subjectAltName=${names.join()}\n`);
-    const command = [
-      ...['openssl', 'x509', '-req', '-sha256', '-days', '730', '-extfile', join(folder, 'names')],
-      ...['-CA', join(folder, 'ca.pem'), '-CAkey', keyFile],
-      ...['-set_serial', `0x${randomBytes(16).toString('hex')}`],
-    ];
-    const { code, out, err } = await runProgram(command, process.env, 120_000, request);
-    if (code === 0) return out;
-    throw new Failure('could-not', 'openssl could not sign the certificate', {
-      details: err.trim().split('\n'),
-    });
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'engram-ops-'));
+  writeFileSync(join(folder.path, 'ca.pem'), certificate.toString());
+  writeFileSync(join(folder.path, 'names'), `subjectAltName=${names.join()}\n`);
+  const command = [
+    ...['openssl', 'x509', '-req', '-sha256', '-days', '730'],
+    ...['-extfile', join(folder.path, 'names')],
+    ...['-CA', join(folder.path, 'ca.pem'), '-CAkey', keyFile],
+    ...['-set_serial', `0x${randomBytes(16).toString('hex')}`],
+  ];
+  const { code, out, err } = await runProgram(command, process.env, 120_000, request);
+  if (code === 0) return out;
+  throw new Failure('could-not', 'openssl could not sign the certificate', {
+    details: err.trim().split('\n'),
+  });
 }

@@ -1,6 +1,6 @@
 // Secrets of a cluster with API keys: the key file and the shared secret of the nodes, and the operator's key.
 import { randomBytes } from 'node:crypto';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Failure } from '../../cli/failure.ts';
@@ -14,22 +14,18 @@ import { keyOf } from './certificates.ts';
 const timeoutMs = 30_000;
 
 export async function makeSecrets(): Promise<Secrets> {
-  const folder = mkdtempSync(join(tmpdir(), 'engram-keys-'));
-  try {
-    const file = join(folder, 'api_keys.json');
-    const program = process.env['ENGRAM_BIN'] ?? join(programs.bin, 'engram');
-    const args = ['key', 'create', '--file', file, '--name', 'operator', '--scope', 'admin'];
-    const { code, out, err } = await runProgram([program, ...args], process.env, timeoutMs);
-    if (code !== 0)
-      throw new Failure('could-not', 'Could not create a key', { details: err.trim().split('\n') });
-    return {
-      apiKey: out.trim(),
-      keys: readFileSync(file, 'utf8'),
-      cluster: randomBytes(32).toString('hex'),
-    };
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'engram-keys-'));
+  const file = join(folder.path, 'api_keys.json');
+  const program = process.env['ENGRAM_BIN'] ?? join(programs.bin, 'engram');
+  const args = ['key', 'create', '--file', file, '--name', 'operator', '--scope', 'admin'];
+  const { code, out, err } = await runProgram([program, ...args], process.env, timeoutMs);
+  if (code !== 0)
+    throw new Failure('could-not', 'Could not create a key', { details: err.trim().split('\n') });
+  return {
+    apiKey: out.trim(),
+    keys: readFileSync(file, 'utf8'),
+    cluster: randomBytes(32).toString('hex'),
+  };
 }
 
 /** Files of the folder in which an operator keeps keys and certificates; hosts get copies of them. */

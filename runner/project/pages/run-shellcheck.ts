@@ -1,5 +1,5 @@
 // Runs ShellCheck on many steps at once.
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
@@ -65,16 +65,13 @@ export async function runShellCheck(
 
 async function checkScripts(codes: readonly string[], env: Io['env']) {
   const found = new Map(codes.map((code): [string, ShellCheckComment[]] => [code, []]));
-  const folder = mkdtempSync(join(tmpdir(), 'shellcheck-steps-'));
-  try {
-    for (let from = 0; from < codes.length; from += stepsPerProcess) {
-      const batch = codes.slice(from, from + stepsPerProcess);
-      for (const [at, code] of batch.entries()) writeFileSync(join(folder, `${at}`), `${code}\n`);
-      for (const comment of await checkFiles(Object.keys(batch), folder, env))
-        found.get(batch[Number(comment.file)] ?? '')?.push(comment);
-    }
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'shellcheck-steps-'));
+  for (let from = 0; from < codes.length; from += stepsPerProcess) {
+    const batch = codes.slice(from, from + stepsPerProcess);
+    for (const [at, code] of batch.entries())
+      writeFileSync(join(folder.path, `${at}`), `${code}\n`);
+    for (const comment of await checkFiles(Object.keys(batch), folder.path, env))
+      found.get(batch[Number(comment.file)] ?? '')?.push(comment);
   }
   return found;
 }

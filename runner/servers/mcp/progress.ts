@@ -14,18 +14,14 @@ export async function withProgress<T>(
   if (progressToken === undefined) return await work(() => undefined);
   let progress = 0;
   let note = '';
-  const timer = setInterval(() => {
+  using _timer = setInterval(() => {
     progress += 1;
     const message = `\`${step}\` is running, ${formatTime(progress * everyMs)}${note}`;
     const params = { progressToken, progress, message };
     // A client that has left ends the server in another way.
     mcpReq.notify({ method: 'notifications/progress', params }).catch(() => undefined);
   }, everyMs);
-  try {
-    return await work((text) => {
-      note = `, ${text}`;
-    });
-  } finally {
-    clearInterval(timer);
-  }
+  return await work((text) => {
+    note = `, ${text}`;
+  });
 }
