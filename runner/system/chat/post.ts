@@ -56,6 +56,7 @@ function send({ url, proxy }: Webhook, json: string): Promise<IncomingMessage> {
   const login = Buffer.from(decode(`${username}:${password}`)).toString('base64');
   const isSecure = protocol === 'https:';
   const signal = AbortSignal.timeout(limitMs);
+  // Node's own agents would ignore the signal while a proxy is silent, and drop the answer of one that refuses.
   let agent: Agent | false = false;
   if (proxy)
     agent = isSecure
