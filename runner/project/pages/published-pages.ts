@@ -1,7 +1,7 @@
 // Reads the pages that the links of alerts may lead to.
 
+import { globSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { globSync } from 'glob';
 import { UserError } from '../../errors.ts';
 import type { SiteLayout } from '../../model/site.ts';
 import { readPageBytes } from '../../page/page-bytes.ts';
@@ -15,7 +15,7 @@ export function publishedPages(
   site?: SiteLayout,
 ): readonly SitePage[] {
   const cwd = resolve(root, folder);
-  const files = globSync('**/*.{md,mdx,markdown}', { cwd, ignore: '**/node_modules/**' });
+  const files = globSync('**/*.{md,mdx,markdown}', { cwd, exclude: ['**/node_modules'] });
   if (files.length === 0)
     throw new UserError(
       `Cannot find a page in \`${folder}\`, which is \`alerts.folder\` in the config`,

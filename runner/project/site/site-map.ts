@@ -1,8 +1,7 @@
 // The addresses that a site has: its pages in all languages, the plugin's routes, and its other files.
 
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, globSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { globSync } from 'glob';
 import type { Runbook } from '../../model/runbook.ts';
 import {
   findOriginalPath,

@@ -12,6 +12,7 @@ import { isRecordOrReport } from './own-outputs.ts';
 export function listFiles(pattern: string, root: string): readonly string[] {
   const path = resolve(root, pattern);
   if (existsSync(path)) return listBelow(path, []);
+  // Unlike a shell and this library, `fs.globSync` matches nothing in a linked folder that a wildcard stands for.
   return globSync(pattern, { cwd: root, ignore: `**/${stateFolder}/**` }).flatMap((found) =>
     listBelow(resolve(root, found), []),
   );

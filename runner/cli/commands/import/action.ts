@@ -1,6 +1,6 @@
 // `runbook import`: converts files of similar tools and whole collections, and says what it could not carry over.
 
-import { existsSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, realpathSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { globSync } from 'glob';
 import {
@@ -125,7 +125,9 @@ function importFolder(
   rules: readonly AlertRule[],
   cwd: string,
 ): readonly Imported[] {
-  const names = globSync('**', { cwd: resolve(cwd, folder), ignore: '**/node_modules/**' })
+  // The pattern would not enter a folder that is a symbolic link.
+  const root = realpathSync(resolve(cwd, folder));
+  const names = globSync('**', { cwd: root, ignore: '**/node_modules/**' })
     .filter((name) => statOf(resolve(cwd, folder, name))?.isFile())
     .sort();
   if (names.length === 0) throw new UserError(`\`${folder}\` has no files`);
@@ -160,7 +162,7 @@ function importFolder(
 /** Returns the hidden files and folders, those of packages, and links that lead to no file. */
 function listLeftOut(folder: string, cwd: string): readonly string[] {
   const isSkipped = ({ name }: { name: string }) => name.startsWith('.') || name === 'node_modules';
-  const root = resolve(cwd, folder);
+  const root = realpathSync(resolve(cwd, folder));
   return globSync('**/*', {
     cwd: root,
     dot: true,
