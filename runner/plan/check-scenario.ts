@@ -90,6 +90,17 @@ export function checkHandOver(
   ];
 }
 
+/** Returns a message for each answer that is for no step by hand of these pages. A misspelt name would never be used. */
+export function checkAnswerNames(scenario: Runbook, pages: readonly Runbook[]): readonly string[] {
+  const manual = pages.flatMap(allSteps).filter(({ isByHand }) => isByHand);
+  return Object.keys(scenario.scenario?.answers ?? {})
+    .filter((name) => !manual.some(({ id }) => id === name))
+    .map(
+      (name) =>
+        `Unexpected \`${name}\` in \`answers\`, expected the name of a step by hand on the page, or on one that it leads to`,
+    );
+}
+
 /** With a wrong anchor, no step of the page would run, and the scenario could still pass. */
 function checkSection(page: Runbook, anchor: string | undefined): readonly string[] {
   if (anchor === undefined) return [];

@@ -42,7 +42,8 @@ export function describeAsking(plan: Plan, file: string, variables: Asking['vari
 
 /** Says why a run stops at a step by hand, and for a question, how to answer it. */
 export function describeUnanswered(step: Step, { scenario }: Plan): string {
-  if (!isQuestion(step) || (isChange(step) && scenario === undefined))
+  const isAnswerMissing = scenario !== undefined && scenario.facts.answers?.[step.id] === undefined;
+  if (!isQuestion(step) || (isChange(step) && !isAnswerMissing))
     return `Step \`${step.id}\` must be done by hand`;
   const choices = listChoices(step);
   const [first] = choices;

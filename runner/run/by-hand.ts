@@ -36,12 +36,11 @@ export async function takeByHand(
     run.finish(run.notRun(phase, step, 'error', run.values.masker.mask(reply)), visit);
     return stopped;
   }
-  // No value makes a person's change on a real system.
-  const isReal = isChange(step) && run.plan.scenario === undefined;
-  if (reply !== undefined && !isReal) return takeReply(run, visit, page, reply);
-  const { scenario } = run.plan;
-  if (scenario?.standIn.length && !run.hasStoodIn && !isQuestion(step))
-    return await standIn(run, visit, page, means);
+  // No answer makes a person's change. In a test, the stand-in does.
+  if (reply !== undefined && !isChange(step)) return takeReply(run, visit, page, reply);
+  const isAnswered = reply !== undefined || !isQuestion(step);
+  if (run.plan.scenario?.standIn.length && !run.hasStoodIn && isAnswered)
+    return await standIn(run, visit, page, means, reply);
   const reason = describeUnanswered(step, run.plan);
   run.tracer?.noteManualStep(phase.file, step, undefined);
   if (run.tracer !== undefined) await means.read(usedNames(step));
@@ -67,7 +66,8 @@ async function standIn(
   visit: StepVisit,
   page: Shell,
   means: Means,
-): Promise<StepEnd> {
+  reply: Reply | undefined,
+): Promise<StepEnd & Partial<Reply>> {
   const { phase, step } = visit;
   const { file = '', standIn: steps = [], facts } = run.plan.scenario ?? {};
   run.hasStoodIn = true;
@@ -82,7 +82,8 @@ async function standIn(
     );
     return stopped;
   }
-  run.tracer?.noteManualStep(phase.file, step, await readPhrases(asked, shells.scenario));
+  if (reply === undefined)
+    run.tracer?.noteManualStep(phase.file, step, await readPhrases(asked, shells.scenario));
   if (run.tracer !== undefined) await means.read(usedNames(step));
   run.standInBriefing = {
     instruction: await readInstruction(step.code, page),
@@ -93,6 +94,7 @@ async function standIn(
     means.runUnattended(run, own, shells.scenario),
   );
   await run.audit?.record();
+  if (hasPassed && reply !== undefined) return takeReply(run, visit, page, reply);
   const { reason: _, ...done } = run.notRun(phase, step, 'skip', '');
   const skipped = run.notRun(phase, step, 'skip', 'The stand-in of the scenario did not pass');
   run.finish(hasPassed ? { ...done, outcome: 'pass', byHand: true } : skipped, visit);

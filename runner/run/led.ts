@@ -55,6 +55,7 @@ export async function runControlled(
             run,
           })
         : undefined;
+    if (decision?.kind === 'go-back') return { kind: 'seek', to: decision.to };
     if (decision?.kind === 'stop') stopReason = decision.reason;
     const reason = decision?.kind === 'skip' ? decision.reason : (stopReason ?? 'Not run');
     const chosen = decision?.kind === 'go-on' ? decision : undefined;

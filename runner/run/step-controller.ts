@@ -4,6 +4,7 @@ import type { Masker } from '../mask/masker.ts';
 import type { Reply } from '../model/question.ts';
 import type { StepReport } from '../model/report.ts';
 import type { ShellParts } from '../model/shell-parts.ts';
+import type { Destination } from '../plan/walk/seek.ts';
 import type { Bindings } from '../plan/walk/state.ts';
 import type { GateVisit } from './gate-visit.ts';
 import type { StepVisit } from './visit.ts';
@@ -98,6 +99,8 @@ export type StepDecision =
       /** The values that were set in place of the captures of that row. */
       readonly captured?: Readonly<Record<string, string>>;
     }
+  /** Leave this step, and come to an earlier one again. */
+  | { readonly kind: 'go-back'; readonly to: Destination }
   /** Do not run this step. */
   | { readonly kind: 'skip'; readonly reason: string }
   /** Run no further step of this phase. */

@@ -3,6 +3,7 @@ export const incidentLabels = {
   'answer.give': 'Answer',
   'answer.giveOf': 'Answer: {{id}}',
   'answer.choose': 'Choose your answer below.',
+  'answer.suggested': 'Your link suggests “{{choice}}”. Choose your answer below.',
   'answer.yours': 'Your answer:',
   'answer.paste': 'Paste what you got',
   'answer.output': 'Your output',

@@ -3,6 +3,7 @@
 import type { StepReport } from '../../model/report.ts';
 import type { Section, Step } from '../../model/runbook.ts';
 import { classOf, isChange } from '../../model/step-class.ts';
+import type { Destination } from '../../plan/walk/seek.ts';
 import { safeLine, safeLines } from '../../results/report/safe-lines.ts';
 import { decide, describeRefusal, findStepAhead } from '../../run/consent.ts';
 import type { StepTurn } from '../../run/step-controller.ts';
@@ -12,10 +13,12 @@ import { wrapText } from '../live/wrap-text.ts';
 import type { Hold } from '../log/holds/way.ts';
 import { briefingLines, fillIn } from '../screens/briefing.ts';
 import type { Choice } from '../screens/screens.ts';
+import { chooseQuestion, type GoingBack, offerGoingBack } from './earlier-answers.ts';
 import { Prompts } from './prompts.ts';
 import type { SessionOptions } from './session-options.ts';
 
 export type Gate =
+  | GoingBack
   | { readonly kind: 'run' }
   /** The user has set a variable or overridden a hold, so the question is another one. */
   | { readonly kind: 'changed' }
@@ -23,6 +26,7 @@ export type Gate =
   | { readonly kind: 'quit' };
 
 export type AfterFailure =
+  | GoingBack
   | { readonly kind: 'retry' }
   | {
       readonly kind: 'leave';
@@ -31,6 +35,14 @@ export type AfterFailure =
     }
   | { readonly kind: 'escalate' }
   | { readonly kind: 'quit' };
+
+interface Occasion {
+  /** The user has already chosen to retry. */
+  readonly isAgain: boolean;
+  readonly mustAsk: boolean;
+  /** The questions whose answers the user may change instead. */
+  readonly earlier: readonly Destination[];
+}
 
 interface ChosenRow {
   readonly row: number;
@@ -64,11 +76,11 @@ export class Dialogue {
     return section && this.#skippedSections.get(section);
   }
 
-  /** Prompts until there is a valid answer. `isAgain`: the user has already chosen to retry. */
+  /** Prompts until there is a valid answer. */
   async mayRun(
     turn: StepTurn,
     brief: Brief,
-    { isAgain, mustAsk }: { readonly isAgain: boolean; readonly mustAsk: boolean },
+    { isAgain, mustAsk, earlier }: Occasion,
   ): Promise<Gate> {
     const { step } = turn;
     const isAgreed = (this.#options.yesReadOnly || isAgain) && !mustAsk;
@@ -86,10 +98,12 @@ export class Dialogue {
       line.startsWith('!') ? this.wrapped(line).map((part) => yellow(part)) : [line],
     );
     await this.#say(...shown, ...(shown.length === 0 ? [] : ['']));
-    return await this.#prompts.untilLeaving({ kind: 'quit' }, () => this.#gate(turn, brief));
+    return await this.#prompts.untilLeaving({ kind: 'quit' }, () =>
+      this.#gate(turn, brief, earlier),
+    );
   }
 
-  async afterFailure(turn: StepTurn): Promise<AfterFailure> {
+  async afterFailure(turn: StepTurn, earlier: readonly Destination[]): Promise<AfterFailure> {
     const { look, prose, briefer } = this.#options;
     const { step, phase } = turn;
     const { troubleshooting } = prose.around(phase.file, briefer.stepsAround(turn), look());
@@ -104,6 +118,7 @@ export class Dialogue {
           ]
         : []),
       ...(mayRequestUndo(turn, true) ? [{ key: 'u', what: 'undo' }] : []),
+      ...offerGoingBack(earlier),
       { key: 's', what: 'go on' },
       { key: 'v', what: 'variable' },
       { key: 'o', what: 'output' },
@@ -116,6 +131,8 @@ export class Dialogue {
         if (key === 'r') return { kind: 'retry' };
         if (key === 'u') return { kind: 'leave', reason: 'To undo', chosen: { request: 'undo' } };
         if (key === 'e') return { kind: 'escalate' };
+        const back = key === 'b' && (await chooseQuestion(earlier, this.#prompts));
+        if (back) return back;
         const chosen = key === 'c' ? await this.#askForRow(step, rows) : undefined;
         const reason = key === 's' || chosen ? await this.#prompts.reason() : undefined;
         if (reason === undefined) continue;
@@ -215,7 +232,7 @@ export class Dialogue {
     return isChange(step) || step.isByHand === true || decide(step, this.#options.plan) !== 'run';
   }
 
-  async #gate(turn: StepTurn, brief: Brief): Promise<Gate> {
+  async #gate(turn: StepTurn, brief: Brief, earlier: readonly Destination[]): Promise<Gate> {
     const { step } = turn;
     const rest = this.#restOfSection(turn);
     const isRefused = await this.#tellObstacle(turn, brief);
@@ -226,6 +243,7 @@ export class Dialogue {
       await this.#say(`This step is destructive. To run it, type \`${run.key}\`.`);
     const choices: Choice[] = [
       ...(isRefused ? [] : [run]),
+      ...offerGoingBack(earlier),
       { key: 's', what: 'skip' },
       ...(rest.length > 1 ? [{ key: 'k', what: 'skip section' }] : []),
       { key: 'v', what: 'variable' },
@@ -240,6 +258,7 @@ export class Dialogue {
       }
       if (key === run.key && (await this.#confirm(turn))) return { kind: 'run' };
       if (key === 'v') return { kind: 'changed' };
+      if (key === 'b') return (await chooseQuestion(earlier, this.#prompts)) ?? { kind: 'changed' };
       const reason = key === run.key ? undefined : await this.#prompts.reason();
       if (reason === undefined) continue;
       return await this.#skip(turn, key === 'k', reason);

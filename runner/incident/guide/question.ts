@@ -1,6 +1,7 @@
 // Asks the operator a page's question, and takes the answer.
 
 import type { Reply } from '../../model/question.ts';
+import type { Destination } from '../../plan/walk/seek.ts';
 import { safeLines } from '../../results/report/safe-lines.ts';
 import type { StepTurn } from '../../run/step-controller.ts';
 import type { Brief } from '../live/briefer.ts';
@@ -9,16 +10,19 @@ import { fillIn } from '../screens/briefing.ts';
 import { fillChoice, listChoiceLines } from '../screens/question.ts';
 import type { Choice } from '../screens/screens.ts';
 import type { Gate } from './dialogue.ts';
+import { chooseQuestion, offerGoingBack } from './earlier-answers.ts';
 import { Prompts } from './prompts.ts';
 import type { SessionOptions } from './session-options.ts';
 
 export type Answered =
-  Extract<Gate, { kind: 'skip' | 'quit' }> | { readonly kind: 'run'; readonly reply?: Reply };
+  | Extract<Gate, { kind: 'skip' | 'quit' | 'go-back' }>
+  | { readonly kind: 'run'; readonly reply?: Reply };
 
 export async function askQuestion(
   turn: StepTurn,
   { values }: Brief,
   options: SessionOptions,
+  earlier: readonly Destination[],
 ): Promise<Answered> {
   const { plan, variables, terminal } = options;
   const prompts = new Prompts(options);
@@ -29,6 +33,7 @@ export async function askQuestion(
   await say([...text, '', ...list, ...(list.length > 0 ? [''] : [])].join('\n'));
   const keys: readonly Choice[] = [
     ...choices.map((_, index) => ({ key: `${index + 1}`, what: 'answer' })),
+    ...offerGoingBack(earlier),
     { key: 's', what: 'skip' },
     { key: 'q', what: 'quit' },
   ];
@@ -38,6 +43,7 @@ export async function askQuestion(
     refuse,
   };
   const take = async (key: string): Promise<Answered | undefined> => {
+    if (key === 'b') return await chooseQuestion(earlier, prompts);
     if (key === 's') {
       const reason = await prompts.reason();
       return reason === undefined ? undefined : { kind: 'skip', reason };

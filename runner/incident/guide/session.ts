@@ -3,8 +3,10 @@
 import type { RunEvent } from '../../model/event.ts';
 import { isQuestion, type Reply } from '../../model/question.ts';
 import type { StepReport } from '../../model/report.ts';
+import { isChange } from '../../model/step-class.ts';
 import { findRow } from '../../plan/walk/decisions.ts';
 import { createFinding, isSameFinding } from '../../plan/walk/finding.ts';
+import type { Destination } from '../../plan/walk/seek.ts';
 import { formatTime } from '../../results/report/format-time.ts';
 import { safeLine } from '../../results/report/safe-lines.ts';
 import { formatTrouble } from '../../results/report/step-trouble.ts';
@@ -13,6 +15,7 @@ import type { Brief } from '../live/briefer.ts';
 import { undoesBeforeRetry } from '../live/undo-notes.ts';
 import { nameOf } from '../screens/step-place.ts';
 import { type AfterFailure, Dialogue, type Gate } from './dialogue.ts';
+import { type GoingBack, listEarlierQuestions } from './earlier-answers.ts';
 import { LiveLine } from './live-line.ts';
 import { mark, Presenter } from './presenter.ts';
 import { type Answered, askQuestion } from './question.ts';
@@ -105,14 +108,13 @@ export class GuideSession {
   async #untilDecided(turn: StepTurn): Promise<StepDecision> {
     for (let isAgain = false; ; isAgain = true) {
       const gate = await this.#ask(turn, isAgain);
-      if (gate.kind === 'quit') return this.#leave(turn);
-      if (gate.kind === 'skip') return this.#skip(turn, gate.reason);
+      if (gate.kind !== 'run') return await this.#leaveOut(turn, gate);
       const ran = await this.#run(turn, gate.reply);
       if (this.#options.signal.aborted) return this.#leave(turn);
       const after =
         ran.report.outcome === 'pass'
           ? await this.#afterPass(turn, ran)
-          : await this.#dialogue.afterFailure(turn);
+          : await this.#dialogue.afterFailure(turn, this.#listEarlier(turn, true));
       if (after === undefined) return { kind: 'go-on' };
       if (after.kind !== 'retry') return this.#follow(turn, after);
       if (undoesBeforeRetry(turn))
@@ -120,9 +122,32 @@ export class GuideSession {
     }
   }
 
+  /** Goes on without running the step. */
+  async #leaveOut(turn: StepTurn, gate: Exclude<Answered, { kind: 'run' }>): Promise<StepDecision> {
+    if (gate.kind === 'quit') return this.#leave(turn);
+    return gate.kind === 'go-back' ? this.#goBack(gate) : await this.#skip(turn, gate.reason);
+  }
+
   async #ask(turn: StepTurn, isAgain: boolean): Promise<Answered> {
-    if (!isQuestion(turn.step)) return await this.#agree(turn, isAgain);
-    return await askQuestion(turn, await this.#brief(turn, false), this.#options);
+    const { step } = turn;
+    const earlier = this.#listEarlier(turn, isAgain);
+    // A question that is a change has the holds and the approvals of any other.
+    if (!isQuestion(step) || isChange(step)) {
+      const gate = await this.#agree(turn, isAgain, earlier);
+      if (!isQuestion(step) || gate.kind !== 'run') return gate;
+    }
+    const brief = await this.#brief(turn, false);
+    return await askQuestion(turn, brief, this.#options, isChange(step) ? [] : earlier);
+  }
+
+  /** Returns the questions to which the user may go back. A change that was tried must first be settled. */
+  #listEarlier(turn: StepTurn, wasTried: boolean): readonly Destination[] {
+    return wasTried && isChange(turn.step) ? [] : listEarlierQuestions(turn, this.#options);
+  }
+
+  #goBack(decision: GoingBack): StepDecision {
+    this.#options.recorder.goBack(decision.to);
+    return decision;
   }
 
   /** A remedy that an earlier process has left half done is not dropped without a question. */
@@ -149,6 +174,7 @@ export class GuideSession {
     answer: Exclude<AfterFailure, { kind: 'retry' }>,
   ): Promise<StepDecision> {
     if (answer.kind === 'quit') return this.#leave(turn);
+    if (answer.kind === 'go-back') return this.#goBack(answer);
     if (answer.kind === 'escalate') {
       const reason = 'The page has no answer to this';
       this.#options.recorder.halt({ kind: 'escalation', reason, file: turn.file, step: turn.step });
@@ -170,13 +196,17 @@ export class GuideSession {
   }
 
   /** An answer holds for the state that was shown with the question. If that has changed since, asks again. */
-  async #agree(turn: StepTurn, isAgain: boolean): Promise<Exclude<Gate, { kind: 'changed' }>> {
+  async #agree(
+    turn: StepTurn,
+    isAgain: boolean,
+    earlier: readonly Destination[],
+  ): Promise<Exclude<Gate, { kind: 'changed' }>> {
     let brief = await this.#brief(turn, false);
     let mustAsk = false;
     for (;;) {
       mustAsk ||= brief.isSurprising;
-      const gate = await this.#dialogue.mayRun(turn, brief, { isAgain, mustAsk });
-      if (gate.kind === 'quit' || gate.kind === 'skip') return gate;
+      const gate = await this.#dialogue.mayRun(turn, brief, { isAgain, mustAsk, earlier });
+      if (gate.kind !== 'run' && gate.kind !== 'changed') return gate;
       const isAgreed = gate.kind === 'run' && (await awaitSecondPerson(turn, brief, this.#options));
       const stop = new AbortController();
       const now = await this.#brief(turn, true, stop);

@@ -41,4 +41,5 @@ export { findMissingProgram } from './pasted-output.ts';
 export { writeLog } from './post-mortem.ts';
 export { Replay } from './replay.ts';
 export { omitSecrets, shareIncident } from './share.ts';
+export { findSuggestedChoice, omitAnswers } from './suggestions.ts';
 export { findOutput, isDone, type LoggedVisit } from './visit.ts';

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { planDiagnostic } from '../../plan/check-plan.ts';
-import { checkHandOver, type ScenarioFiles } from '../../plan/check-scenario.ts';
+import { checkAnswerNames, checkHandOver, type ScenarioFiles } from '../../plan/check-scenario.ts';
 import { foldersUpwards } from '../../plan/resolve-link.ts';
 import { findOriginal } from '../site/layout.ts';
 import { collectFiles } from './collect-files.ts';
@@ -54,7 +54,7 @@ export class Scenarios {
       ...(page && { page }),
     };
     this.#found.set(file, found);
-    const mistakes = page === undefined ? [] : checkHandOver(page.runbook, found);
+    const mistakes = page === undefined ? [] : await this.#listMistakes(page, found);
     const at = mistakes.length === 0 ? undefined : await locator(file);
     for (const { key, message } of mistakes)
       if (at)
@@ -62,6 +62,14 @@ export class Scenarios {
           planDiagnostic('plan/scenario-values', file.runbook, at('scenario', key), { message }),
         );
     return found;
+  }
+
+  async #listMistakes(page: ReadFile, found: ScenarioFiles) {
+    const mistakes = checkHandOver(page.runbook, found);
+    if (found.scenario.scenario?.answers === undefined) return mistakes;
+    const linked = (await this.#links.libraryOf(page))?.pages.values() ?? [];
+    const unknown = checkAnswerNames(found.scenario, [page.runbook, ...linked]);
+    return [...mistakes, ...unknown.map((message) => ({ key: 'answers', message }))];
   }
 
   async #in(folder: string): Promise<readonly ReadFile[]> {

@@ -3,6 +3,7 @@ import {
   answerWithClick,
   findRepetition,
   findResult,
+  findSuggestedChoice,
   hasFailed,
   isDone,
   isQuestion,
@@ -57,9 +58,14 @@ export function startAnswers(view: StepView): void {
     wasNext = view.isNext;
     const isRepeated = view.has(view.replay.cursor.position) && findRepetition(view.replay);
     hint.textContent = isAsked
-      ? t('answer.choose')
+      ? describeChoosing(view)
       : t(isRepeated ? 'answer.again' : 'answer.hint');
   });
+}
+
+function describeChoosing({ page, steps }: StepView): string {
+  const choice = findSuggestedChoice(steps[0], page.link.labels);
+  return choice === undefined ? t('answer.choose') : t('answer.suggested', { choice });
 }
 
 function takeRow(view: StepView, row: HTMLElement, event: MouseEvent): void {
@@ -146,6 +152,7 @@ function recordClick(view: StepView, place: Element, row: number | undefined): v
   };
   const questions = listQuestions(view, row).map((name) => ({
     parameter: page.parameters.find((each) => each.name === name) ?? { name },
+    given: isQuestion(steps[0]) ? (page.link.values[name] ?? page.link.labels[name]) : undefined,
     suggestion: view.offer.cursor.variables[name],
     check: (value: string) => steps.flatMap((step) => refuseCapture(step, name, value) ?? [])[0],
   }));

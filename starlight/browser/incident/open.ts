@@ -9,6 +9,7 @@ import {
   incidentFragment,
   incidentLimits,
   listSubjects,
+  omitAnswers,
   Replay,
   readIncidentText,
   relocateIncident,
@@ -147,13 +148,15 @@ export function createResumeButton(
     const [page] = session.pages;
     const jumps = page && !session.current?.incident.alert ? listJumps(session, page) : [];
     const values = jumps.flatMap(({ file }) =>
-      Object.entries(page?.link.values ?? {}).map(([key, value]) => ({
-        kind: 'value' as const,
-        file,
-        name: key,
-        value,
-        isLinked: true,
-      })),
+      Object.entries(omitAnswers(session.library.getPage(file), page?.link.values ?? {})).map(
+        ([key, value]) => ({
+          kind: 'value' as const,
+          file,
+          name: key,
+          value,
+          isLinked: true,
+        }),
+      ),
     );
     session.open(readIncident(id) ?? incident, id);
     // A new value may lead back to the diagnosis, so the jump is repeated.

@@ -10,6 +10,8 @@ export interface Question {
   readonly parameter: Parameter;
   /** Offered, and never filled in: the output may name something else. */
   readonly suggestion?: string | undefined;
+  /** Is filled in, for the reader to confirm. */
+  readonly given?: string | undefined;
   readonly about?: string | undefined;
   /** Returns what the value must be instead. */
   readonly check?: (value: string) => string | undefined;
@@ -19,9 +21,10 @@ export function createQuestions(
   questions: readonly Question[],
   onAnswer: (values: Values) => void,
 ): HTMLFormElement {
-  const fields = questions.map(({ parameter: { name }, suggestion, about = '' }) => {
+  const fields = questions.map(({ parameter: { name }, suggestion, given, about = '' }) => {
     const field = createField(name);
     field.querySelector('.value-about')?.append(...withCode(about));
+    if (given) field.querySelector('input')?.setAttribute('value', given);
     if (suggestion) {
       field.append(
         element('datalist', { id: `known-${name}` }, element('option', { value: suggestion })),

@@ -4,6 +4,7 @@ import {
   type EntryOf,
   type Incident,
   incidentLimits,
+  omitAnswers,
   omitPaste,
   Replay,
   type SiteLibrary,
@@ -126,7 +127,10 @@ export class Session {
       file,
       alert: history.state?.alert,
       labels: page?.link.labels ?? {},
-      values: { ...page?.tabs, ...page?.link.values },
+      values: {
+        ...page?.tabs,
+        ...omitAnswers(this.library.getPage(file), page?.link.values ?? {}),
+      },
       entries: [],
     };
   }

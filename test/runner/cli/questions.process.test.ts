@@ -86,6 +86,31 @@ describe('a scenario', () => {
     expect(stdout).toContain('must be done by hand');
   });
 
+  test('needs By hand for a question that is a change', async () => {
+    const press = fence('text name=press by=hand risk=mutating undo="unneeded: a test"', 'Press.');
+    const page = press + table('`green` | Continue', '`red` | Stop: red') + check('health', 'fine');
+    const without = scenario('{ press: green }');
+    const byHand = `## By hand\n\n${fence('bash', 'echo pressed >>effects')}## Outcome`;
+    const { runbook } = await livePage(page, '', {
+      '_scenarios/without.md': without,
+      '_scenarios/with.md': without.replace('## Outcome', byHand),
+    });
+    expect((await runbook('run _scenarios/without.md')).stdout).toContain('must be done by hand');
+    expect(await runbook('run _scenarios/with.md')).toMatchObject({
+      exitCode: 0,
+      effects: ['pressed'],
+    });
+  });
+
+  test('may not answer a question that its pages do not have', async () => {
+    const { runbook } = await livePage(body, '', {
+      '_scenarios/one.md': scenario('{ which-lin: errors }'),
+    });
+    const { exitCode, stdout, stderr } = await runbook('check _scenarios/one.md');
+    expect(exitCode).not.toBe(0);
+    expect(stdout + stderr).toContain('Unexpected `which-lin` in `answers`');
+  });
+
   test('covers a second step by hand that only looks', async () => {
     const look = (name: string) => fence(`text name=${name} by=hand risk=read-only`, 'Look.');
     const file = scenario('{}').replace(
@@ -139,6 +164,38 @@ describe('the guide', () => {
     expect(effects()).toEqual(['back to 41']);
     const { stdout } = await runbook(`journal ${journalPath(folder)}`);
     expect(stdout).toMatch(/Note at `which-line`: `began at 10:17`.*Row `errors`.*`VERSION=41`/s);
+  });
+
+  test('lets an answer be changed, also in a resumed run, and leads on from there', async () => {
+    const { folder, effects, runbook } = await livePage(body);
+    await guide(folder, '', '1', '41');
+    await guide(folder, '--resume', 'b', '2', '42', 'b', '1', '3', 'db-c', 'y');
+    expect(effects()).toEqual(['drain db-c']);
+    const { stdout } = await runbook(`journal ${journalPath(folder)}`);
+    expect(stdout).toMatch(/VERSION=41.*VERSION=42.*NODE=db-c/s);
+  });
+
+  test('lets an answer be changed after a check has refused it', async () => {
+    const { folder, effects } = await livePage(
+      fence('text name=which by=hand', 'Which node?') +
+        fence('text expect', '<NODE word>') +
+        fence('bash name=plan risk=read-only', '[ "$NODE" = db-a ]') +
+        change('drain', 'drain $NODE') +
+        check('drained', 'fine'),
+    );
+    const screen = await guide(folder, '', 'db-x', 'b', 'db-a', 'y');
+    expect(effects()).toEqual(['drain db-a']);
+    expect(screen).not.toContain('Do not run this yet');
+  });
+
+  test('holds a destructive question while a check on its way has not passed', async () => {
+    const { folder } = await livePage(
+      fence('bash name=look risk=read-only', 'false') +
+        fence('text name=press by=hand risk=destructive undo="unneeded: a test"', 'Press.') +
+        table('`green` | Continue', '`red` | Stop: red') +
+        check('health', 'fine'),
+    );
+    expect(await guide(folder, '', 's', 'in a hurry')).toContain('Do not run this yet');
   });
 
   test('only suggests a given value, and a resumed run keeps the answer', async () => {

@@ -78,6 +78,28 @@ test('a policy asks for each step of its class, and an approval holds once', asy
   expect(readdirSync(join(folder, '.runbook/locks'))).toEqual([]);
 });
 
+test('a request that nobody answers ends after ten minutes, and the run stops', async () => {
+  // A shell takes its age from this variable.
+  const { folder, effects } = await open(wipe, { policy: 'open', shell: 'env SECONDS=597' });
+  const { child, awaitRequest } = await startRun(folder);
+  const id = await awaitRequest();
+  expect([(await child).exitCode, effects()]).toEqual([4, []]);
+  expect(await approve(folder, id, 'bob')).toEqual([2, expect.stringContaining('no request')]);
+});
+
+test('a stray line in the terminal is no reason to go on alone', async () => {
+  const { folder, effects } = await open(wipe);
+  const argv = [node, main, 'run', 'a.md', '--target', 'here'];
+  const run = openTerminal(argv, { cwd: folder, env: as('alice') });
+  await run.waitFor('alone: REASON');
+  run.type('y\r');
+  await run.waitFor('Still waiting');
+  expect(effects()).toEqual([]);
+  run.type('alone: nobody answers\r');
+  expect([await run.exit, effects()]).toEqual([0, ['wipe sdb']]);
+  expect(await readPostMortem(folder)).toContain('second person: `nobody answers`');
+});
+
 test('a test waits for nobody', async () => {
   const { runbook } = await open(wipe, {}, { local: true });
   expect(await runbook('run a.md')).toMatchObject({ exitCode: 0, effects: ['wipe sdb'] });

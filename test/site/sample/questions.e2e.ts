@@ -38,6 +38,18 @@ test('an answer chooses the way and fills in the command, and another one takes 
   await expect(change).toHaveClass(/is-held/);
 });
 
+test('a link only suggests an answer, and the reader confirms it', async ({ page }) => {
+  await page.goto('/operations/node-care/with-questions/?WHICH_LINE=errors&BUILD=41');
+  const change = page.locator('[data-steps="roll-back"]');
+  await expect(page.locator('[data-steps="which-line"]')).toContainText('link suggests “errors”');
+  await choose(page, 'errors');
+  await expect(change).not.toContainText('BUILD=41');
+  await page.getByRole('button', { name: 'Answer: last-good' }).click();
+  await expect(page.locator('[data-steps="last-good"] .question input')).toHaveValue('41');
+  await page.keyboard.press('Enter');
+  await expect(change).toContainText('BUILD=41');
+});
+
 test('the log has the reader, the second person and a note, also after a reload', async ({
   page,
 }) => {

@@ -34,7 +34,7 @@ async function askAndWait(visit: GateVisit, approvals: Approvals, io: Io): Promi
     if (problem !== undefined) await say(`note: the chat has not got the request: ${problem}`);
   });
   const mayType = approvals.mayGoAlone && canAsk(io);
-  if (mayType) await say('If nobody can be reached, type a reason to go on alone.');
+  if (mayType) await say('If nobody can be reached, type `alone: REASON` to go on without them.');
 
   const answered = new AbortController();
   const signal = AbortSignal.any([io.signal, answered.signal]);
@@ -51,15 +51,23 @@ async function askAndWait(visit: GateVisit, approvals: Approvals, io: Io): Promi
   return (outcome.approver ?? outcome.reason) !== undefined;
 }
 
-/** Resolves to undefined when `signal` aborts. The end of the input leaves the colleague time. */
+/**
+ * Resolves to the reason for going on alone, or to undefined when `signal` aborts. A line that was meant for another
+ * question must not run the step, and the end of the input leaves the colleague time.
+ */
 async function awaitReason(
   mayType: boolean,
   signal: AbortSignal,
   io: Io,
 ): Promise<string | undefined> {
-  let typed = mayType ? '' : undefined;
-  while (typed === '') typed = (await io.stdin.readLine(signal))?.trim();
-  if (typed !== undefined || signal.aborted) return typed;
+  while (mayType) {
+    const typed = await io.stdin.readLine(signal);
+    if (typed === undefined) break;
+    const [, reason] = /^alone:\s*(\S.*)$/.exec(typed.trim()) ?? [];
+    if (reason !== undefined) return reason;
+    await io.stderr.write('Still waiting. To go on alone, begin the line with `alone:`.\n');
+  }
+  if (signal.aborted) return undefined;
   await new Promise((resolve) => signal.addEventListener('abort', resolve));
   return undefined;
 }

@@ -9,6 +9,7 @@ import { classOf, isChange } from '../../../model/step-class.ts';
 import { mayAssign } from '../../../model/step-variables.ts';
 import type { Halt } from '../../../plan/walk/draft.ts';
 import { mapBindings } from '../../../plan/walk/map-values.ts';
+import type { Destination } from '../../../plan/walk/seek.ts';
 import type { Values } from '../../../plan/walk/state.ts';
 import type { GateVisit } from '../../../run/gate-visit.ts';
 import type { Passing, RanStep, RecordedTurn, Recorder } from '../../../run/step-controller.ts';
@@ -100,6 +101,22 @@ export class JournalRecorder implements Recorder {
   /** The run begins at this step, because the user has said so. */
   jump({ file, step }: StepVisit): void {
     this.#parts.journal.write({ kind: 'jump', file, step: step.id, byName: true });
+  }
+
+  /** The user goes back to a question, to change its answer. */
+  goBack({ file, step }: Destination): void {
+    this.#parts.journal.write({ kind: 'jump', file, step });
+  }
+
+  /** Returns whether the step has passed, in this run or in the one that it continues. */
+  hasPassed(file: string, { id }: Step): boolean {
+    return this.#parts.journal.entries.some(
+      (entry) =>
+        entry.kind === 'result' &&
+        entry.outcome === 'pass' &&
+        entry.file === file &&
+        entry.step === id,
+    );
   }
 
   readonly halt = ({ kind, reason, step }: Halt): void => {
