@@ -28,6 +28,8 @@ export type OwnWrites = {
     readonly writes: number;
     readonly first_at: string;
     readonly last_at: string;
+    /** Only the catalog has these: what each of its commands has changed. */
+    readonly changes?: readonly string[];
   }[];
 };
 
@@ -63,7 +65,8 @@ export async function countOwnWrites(
     const [first, last] = [stamps[0], stamps.at(-1)];
     if (first === undefined || last === undefined) return [];
     const times = { first_at: momentText(first.wallMs), last_at: momentText(last.wallMs) };
-    return [{ group, writes: stamps.length, ...times }];
+    const changes = stamps.flatMap(({ change }) => change ?? []);
+    return [{ group, writes: stamps.length, ...times, ...(changes.length > 0 && { changes }) }];
   });
   return { complete: parts.every(({ isComplete }) => isComplete), groups };
 }

@@ -36,6 +36,8 @@ export type Stamp = {
   readonly sequence: number;
   readonly wallMs: number;
   readonly isWrite: boolean;
+  /** For a command of the catalog, what it has changed, as in `create-space orders`. */
+  readonly change: string | undefined;
 };
 
 const ownTypes: readonly number[] = [
@@ -49,6 +51,13 @@ const ownCommands: readonly unknown[] = ['record-copies', 'note-move'];
 function isWrite({ type, payload }: Entry): boolean {
   if (type !== entryTypes.catalogCommand) return !ownTypes.includes(type);
   return !ownCommands.includes((payload as { readonly kind?: unknown } | null)?.kind);
+}
+
+/** Names a command of the catalog by its kind, and by the space, node or setting that it is about. */
+function nameChange({ type, payload }: Entry): string | undefined {
+  if (type !== entryTypes.catalogCommand) return undefined;
+  const { kind, space, node, name } = (payload ?? {}) as Record<string, unknown>;
+  return [kind, space ?? node ?? name].filter((part) => typeof part === 'string').join(' ');
 }
 
 /** Collects the entries of one log that have a stamp in the span. */
@@ -73,7 +82,12 @@ export class SpanReader {
     // An entry at a sequence that was there already replaces it and all after it.
     while ((stamps.at(-1)?.sequence ?? 0) >= sequence) stamps.pop();
     if (this.#includes(hlc.wallMs))
-      stamps.push({ sequence, wallMs: hlc.wallMs, isWrite: isWrite(record.entry) });
+      stamps.push({
+        sequence,
+        wallMs: hlc.wallMs,
+        isWrite: isWrite(record.entry),
+        change: nameChange(record.entry),
+      });
   }
 
   writes(): ReadonlyMap<string, readonly Stamp[]> {

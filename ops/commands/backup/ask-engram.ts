@@ -36,7 +36,7 @@ const checked = z.object({
 const span = { group: z.string(), first_at: z.string(), last_at: z.string() };
 const ownWrites = z.object({
   complete: z.boolean(),
-  groups: z.array(z.object({ ...span, writes: z.int() })),
+  groups: z.array(z.object({ ...span, writes: z.int(), changes: z.array(z.string()).optional() })),
 });
 const archivedWrites = z.array(z.object({ ...span, entries: z.int(), cluster_epoch: z.string() }));
 
@@ -117,7 +117,10 @@ export async function countWrites(
     const result = await run(node, [...words, '--own']);
     const own = parseAnswer(ownWrites, result);
     if (own !== undefined && clusterId !== undefined) {
-      const groups = own.groups.map((row) => toGroupWrites(row, row.writes));
+      const groups = own.groups.map(({ changes, ...row }) => ({
+        ...toGroupWrites(row, row.writes),
+        ...(changes && { changes }),
+      }));
       return { node, groups, ...(!own.complete && { gap: 'a part of the log is missing' }) };
     }
     archived ??= run(node, words);

@@ -66,7 +66,13 @@ function listWrites(counts: readonly WriteCount[], hosts: readonly NodeData[]): 
   });
 }
 
-function describeGroup({ group, writes, firstAt, lastAt }: GroupWrites): string {
-  const what = group === '_catalog' ? 'changes of spaces, nodes or settings' : `writes to ${group}`;
-  return `${writes} ${what}, from ${firstAt} to ${lastAt}`;
+const namedMax = 5;
+
+function describeGroup({ group, writes, firstAt, lastAt, changes = [] }: GroupWrites): string {
+  const span = `from ${firstAt} to ${lastAt}`;
+  if (group !== '_catalog') return `${writes} writes to ${group}, ${span}`;
+  const count = `${writes} ${writes === 1 ? 'change' : 'changes'} of spaces, nodes or settings, ${span}`;
+  if (changes.length === 0) return count;
+  const rest = changes.length > namedMax ? [`and ${changes.length - namedMax} more`] : [];
+  return `${count}: ${[...changes.slice(0, namedMax), ...rest].join(', ')}`;
 }

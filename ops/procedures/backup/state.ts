@@ -87,6 +87,8 @@ export type GroupWrites = {
   readonly writes: number;
   readonly firstAt: string;
   readonly lastAt: string;
+  /** What the commands of the catalog have changed, if the node could read its own log. */
+  readonly changes?: readonly string[];
 };
 
 /** The writes after the moment that one node has. */

@@ -34,6 +34,7 @@ test('a small neighbour is not blamed when most of the volume is the node’s ow
   const format = (own: number) =>
     formatUsage(read(`part|${own}|engram|/v/data/wal-archive`, `other|${900 - own}|pay|/v/db`));
   expect(format(800)).toContain("mostly the node's own data: wal-archive");
+  expect(format(800)).toContain('may not be in your backups yet');
   expect(format(300)).not.toContain('mostly');
 });
 

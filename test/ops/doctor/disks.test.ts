@@ -37,6 +37,14 @@ test('the stopped node with the newest data comes first, and a disk that was set
   );
 });
 
+test('a disk that was set back is named at once, also if the first finding is another one', () => {
+  const facts = clusterWith([upTo(10), upTo(20), upTo(50)], voters);
+  Object.assign(facts.nodes[2]?.host?.service ?? {}, { state: 'masked' });
+  const [first] = diagnose(facts);
+  expect(first?.code).toBe('service-masked');
+  expect(first?.evidence.join('\n')).toContain('A disk was set back: a and b');
+});
+
 test('a node that has merely stopped early is behind, and an uncommitted entry is no difference', () => {
   const evidenceOf = (...disks: Disk[]) => diagnose(clusterWith(disks, voters))[0]?.evidence ?? [];
   expect(evidenceOf(upTo(10), upTo(50), upTo(50)).at(-1)).toMatch(

@@ -188,14 +188,15 @@ describe('the guide', () => {
     expect(screen).not.toContain('Do not run this yet');
   });
 
-  test('holds a destructive question while a check on its way has not passed', async () => {
+  test('asks before a question that is a change, as before any other', async () => {
     const { folder } = await livePage(
       fence('bash name=look risk=read-only', 'false') +
         fence('text name=press by=hand risk=destructive undo="unneeded: a test"', 'Press.') +
         table('`green` | Continue', '`red` | Stop: red') +
         check('health', 'fine'),
     );
-    expect(await guide(folder, '', 's', 'in a hurry')).toContain('Do not run this yet');
+    const screen = await guide(folder, '', 's', 'in a hurry', 'done', '1');
+    expect(screen).toMatch(/`look` failed.*when you have done it.*1 {2}green.*fine/s);
   });
 
   test('only suggests a given value, and a resumed run keeps the answer', async () => {

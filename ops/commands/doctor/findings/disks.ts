@@ -137,12 +137,20 @@ export function putNewestFirst(findings: readonly Finding[], facts: Facts): read
   const order = [...newest, ...behind].map(({ node }) => node);
   const rank = ({ node }: Finding) =>
     order.includes(node ?? '') ? order.indexOf(node ?? '') : order.length;
-  const lines = [describeAges(newest, behind, facts.at), ...describeSetBack(disks)];
+  const setBack = describeSetBack(disks);
+  const lines = [describeAges(newest, behind, facts.at), ...setBack];
   const stops = findings
     .filter(isStop)
     .toSorted((one, other) => rank(one) - rank(other))
     .map((one) => ({ ...one, evidence: [...one.evidence, ...lines] }));
-  return [...findings.filter((one) => !isStop(one)), ...stops];
+  // The fix of the first finding may start a node too, so the warning cannot wait for a later one.
+  const others = findings
+    .filter((one) => !isStop(one))
+    .map((one) => ({
+      ...one,
+      evidence: [...one.evidence, ...(one.severity === 'critical' ? setBack : [])],
+    }));
+  return [...others, ...stops];
 }
 
 /** Only committed entries count here, because every crash may leave one that nobody else has. */

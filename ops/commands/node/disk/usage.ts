@@ -102,6 +102,9 @@ export function formatUsage(usage: Usage): string {
           `mostly the node's own data: ${parts.map(({ path, amount }) => `${path.replace(/.*\//, '')} ${size(amount)}`).join(', ')}`,
         ]
       : []),
+    ...(isOwn && parts[0]?.path.endsWith('/wal-archive')
+      ? ['wal-archive has logs that may not be in your backups yet: check the job that copies them']
+      : []),
     ...movable.slice(0, 5).map(({ path, amount }) => `can be moved: ${path}, ${size(amount)}`),
     ...others.map(({ path, amount, unit, owner, open_in }) => {
       const use = open_in.length === 0 ? '' : `, open in ${open_in.join(', ')}`;

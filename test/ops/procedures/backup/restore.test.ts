@@ -112,8 +112,16 @@ describe('the writes that will be lost', () => {
     expect(plan({ counts }).notes).toEqual([
       'Writes that will be lost, besides any that arrive from now on:',
       '  9 writes to shop, from A to B',
-      '  1 changes of spaces, nodes or settings, from A to B',
+      '  1 change of spaces, nodes or settings, from A to B',
     ]);
+  });
+
+  test('name the first changes of spaces, nodes and settings', () => {
+    const changes = ['create-space shop', 'add-node d', 'a', 'b', 'c', 'd', 'e'];
+    const groups = [{ group: '_catalog', writes: 7, firstAt: 'A', lastAt: 'B', changes }];
+    expect(plan({ counts: [{ node: 'db-a', groups }] }).notes.at(-1)).toBe(
+      '  7 changes of spaces, nodes or settings, from A to B: create-space shop, add-node d, a, b, c, and 2 more',
+    );
   });
 
   test('are listed for each history when the nodes are in two', () => {

@@ -17,7 +17,7 @@ import {
 } from '../../../../runner/incident/log/index.ts';
 import { parseRunbook, publishPage } from '../../../../runner/index.ts';
 import { fence, livePage } from '../../cli/live-page.ts';
-import { page } from '../../cli/run-cli.ts';
+import { page, runCli } from '../../cli/run-cli.ts';
 import { inFolder } from '../../consent/person.ts';
 import { loop, table } from '../../plan/walk/walk-pages.ts';
 import { journalPath, readJournal } from './guide-page.ts';
@@ -141,6 +141,31 @@ test('a link from a terminal says who has done each step there', async () => {
   const { stdout } = await second.runbook(`journal ${journalPath(second.folder)}`);
   expect(stdout).toContain(`UTC Started: \`${who}, taken over\` on `);
   expect(stdout).toContain(`\`ask\`: done, by hand, in the run of \`${who}\``);
+});
+
+test('one post-mortem has every answer, note and name after four hand-overs', async () => {
+  const { guide, folder } = await open();
+  const answers = ['a', 'paged at three', 'y'];
+  const words = ['guide', '--yes-read-only', 'a.md', '--param', 'ZONE=west'];
+  const first = findLink(await inFolder(folder, words, () => answers.shift()));
+  const remark = async (link: string, who: string, done: string[]) => {
+    const incident = read(place(await decodeIncident(link)), done, 1);
+    const at = new Date().toISOString();
+    const own = [
+      { kind: 'name', at, who },
+      { kind: 'note', at, text: `${who} was here` },
+    ] as const;
+    return { ...incident, entries: [...incident.entries, ...own] };
+  };
+  const elsewhere = await open();
+  elsewhere.takeEffects(all.slice(0, 2));
+  const link = await linkTo(await remark(first, 'bob', ['stop a']));
+  const second = findLink(await elsewhere.guide([link], 1));
+  await guide([await linkTo(await remark(second, 'carol', all.slice(0, 3)))]);
+
+  const { stdout } = await runCli(folder, ['journal', journalPath(folder)]);
+  expect(stdout).toMatch(/paged at three.*reader is `bob`.*bob was here.*`carol`.*carol was here/s);
+  expect(readdirSync(join(folder, '.runbook/journal'))).toHaveLength(1);
 });
 
 test('a link sets no variable that the pages do not declare', async () => {
