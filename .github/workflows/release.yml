@@ -1,4 +1,4 @@
-# Publishes both packages when a tag such as v0.4.0 is pushed. CONTRIBUTING.md has the steps.
+# Publishes both packages when a tag such as v0.4.0 is pushed. .github/RELEASING.md has the steps.
 name: release
 on:
   push:
@@ -58,7 +58,7 @@ jobs:
           for file in *.tgz; do
             name=${file%-"$version".tgz}
             npm view "$name" name >/dev/null && continue
-            echo "::error::Could not find $name on npm. A workflow cannot create a package, so follow 'The first release' in CONTRIBUTING.md."
+            echo "::error::Could not find $name on npm. A workflow cannot create a package, so follow 'The first release' in .github/RELEASING.md."
             exit 1
           done
           for file in *.tgz; do
