@@ -89,13 +89,12 @@ function focusOn(page: Runbook, anchor: string | undefined): Runbook {
   const heading = anchor === undefined ? undefined : findHeading(page, anchor);
   if (heading === undefined) return page;
   // The main path goes on after its section, while an aside or a remedy replaces that path.
-  const isOnMainPath = stepsBelow(page, heading)[0]?.remedy === undefined;
+  const entered = stepsBelow(page, heading)[0]?.remedy;
   const sections = page.sections.map((section) => {
     if (section.role !== 'body') return section;
     const steps = section.steps.flatMap(({ remedy, ...step }) => {
-      if (remedy === anchor) return step;
-      if (remedy !== undefined) return { ...step, remedy };
-      return isOnMainPath && step.span.line > heading.line ? step : [];
+      if (remedy === entered) return step.span.line > heading.line ? step : [];
+      return remedy === undefined ? [] : { ...step, remedy };
     });
     return { ...section, steps };
   });

@@ -111,6 +111,14 @@ describe('a scenario', () => {
     expect(stdout + stderr).toContain('Unexpected `which-lin` in `answers`');
   });
 
+  test('that begins inside an aside runs the rest of it', async () => {
+    const aside = `## Aside\n\n<!-- aside -->\n\n${change('one', 'one')}### Later\n\n${change('two', 'two')}`;
+    const { runbook } = await livePage(check('first', 'fine') + aside + check('last', 'fine'), '', {
+      '_scenarios/one.md': scenario('{}\n  section: later'),
+    });
+    expect(await runbook('run _scenarios/one.md')).toMatchObject({ exitCode: 0, effects: ['two'] });
+  });
+
   test('covers a second step by hand that only looks', async () => {
     const look = (name: string) => fence(`text name=${name} by=hand risk=read-only`, 'Look.');
     const file = scenario('{}').replace(
