@@ -10,7 +10,7 @@ export const slowUnitTests = [
   'test/cluster/swim/simulation-{anything,faults}.test.ts',
   'test/ops/load/{open-loop,write-once}.test.ts',
   'test/promises/secrets/false-alarms.test.ts',
-  'test/repo/{corrections,needs,openapi,package,rooms}.test.ts',
+  'test/repo/{needs,openapi,package,rooms}.test.ts',
   'test/runner/authoring/update/properties.test.ts',
   'test/runner/judge/{jq,properties}.test.ts',
   'test/runner/page/parse/{any-input,damaged-pages}.test.ts',
