@@ -48,7 +48,11 @@ const basicTopics: Topics = {
 const incomplete = 'its answer is incomplete';
 
 /** Reads what a host reports first. The examination may still be going on. */
-export function readBasics({ host, sections, between: [asked, answered] }: Transcript): HostBasics {
+export function readBasics({
+  host,
+  sections,
+  between: [asked, answered],
+}: Omit<Transcript, 'ending'>): HostBasics {
   const now = Math.round(1_000 * Number(linesOf(sections, 'clock')[0]));
   return {
     host,

@@ -1,12 +1,12 @@
 // Collects tool versions on the operator's host, and the facts of every node's host with one ssh login each.
+import { createSsh, readSections } from '../../../host/index.ts';
 import { runProgram } from '../../cli/run-program.ts';
-import { runOverSsh } from '../../client/ssh.ts';
 import type { HostReport, OperatorFacts } from './checks.ts';
 import { hostScript, readHostFacts } from './host-facts.ts';
 
 export type Host = { readonly node: string; readonly address?: string };
 
-/** Time for one login including the script. Unreachable peers take up to seven seconds. */
+/** Time for one login including the script. */
 const hostTimeoutMs = 20_000;
 const toolTimeoutMs = 5_000;
 
@@ -28,19 +28,21 @@ export async function askHost(
   ports: { readonly http: number; readonly swim: number },
   environment: NodeJS.ProcessEnv,
 ): Promise<HostReport> {
-  const before = Date.now();
-  const ran = await runOverSsh(host.node, hostScript(peers, ports), environment, hostTimeoutMs);
-  const facts = readHostFacts(ran.out, host.address);
-  const last = ran.err.trim().split('\n').at(-1);
-  return {
-    node: host.node,
-    facts:
-      facts ??
-      (last !== undefined && last !== ''
-        ? last
-        : `the login ended early (${ran.code ?? 'killed'})`),
-    asked: [before, ran.firstAt],
+  const askedAt = Date.now();
+  let answeredAt: number | undefined;
+  const onOutput = (out: string): void => {
+    if (answeredAt === undefined && readSections(out).has('clock')) answeredAt = Date.now();
   };
+  const run = createSsh(environment, hostTimeoutMs);
+  const script = Buffer.from(hostScript(peers, ports));
+  const { code, out, err } = await run(host.node, 'sh -s', script, { onOutput });
+  const facts = readHostFacts(
+    { host: host.node, sections: readSections(out), between: [askedAt, answeredAt ?? Date.now()] },
+    peers,
+    host.address,
+  );
+  const reason = err.trim().split('\n').at(-1) || `the login ended early (${code ?? 'killed'})`;
+  return { node: host.node, facts: facts ?? reason };
 }
 
 async function firstLine(

@@ -14,8 +14,6 @@ export type HostReport = {
   readonly node: string;
   /** A string is the reason why there are no facts. */
   readonly facts: PreflightFacts | string;
-  /** Local time in Unix milliseconds before the login, and when the host's clock reading had arrived. */
-  readonly asked: readonly [before: number, after: number];
 };
 
 export type Limits = {
@@ -34,8 +32,8 @@ export function checkBeforehand(
   reports: readonly HostReport[],
   limits: Limits,
 ): readonly CheckResult[] {
-  const known = reports.flatMap(({ node, facts, asked }) =>
-    typeof facts === 'string' ? [] : [{ node, facts, asked }],
+  const known = reports.flatMap(({ node, facts }) =>
+    typeof facts === 'string' ? [] : [{ node, facts }],
   );
   const faults = (faultOf: (facts: PreflightFacts, node: string) => string | undefined) =>
     known.flatMap(({ node, facts }) => {
@@ -120,7 +118,6 @@ function toolChecks({ tools, jqOnNothing }: OperatorFacts): readonly CheckResult
 type Known = {
   readonly node: string;
   readonly facts: PreflightFacts;
-  readonly asked: readonly [number, number];
 };
 
 function versionCheck(known: readonly Known[]): CheckResult {
@@ -149,11 +146,10 @@ function clockCheck(known: readonly Known[], limit: number): CheckResult {
   const silent = known.filter(({ facts }) => facts.clock === null).map(({ node }) => node);
   if (silent.length > 0)
     return { name, state: 'fail', detail: `no clock was read on ${silent.join(', ')}` };
-  const offsets = known.map(({ node, facts, asked: [before, after] }) => ({
-    node,
-    least: (facts.clock ?? 0) - after,
-    most: (facts.clock ?? 0) - before,
-  }));
+  const offsets = known.map(({ node, facts }) => {
+    const [least, most] = facts.clock ?? [0, 0];
+    return { node, least, most };
+  });
   const ahead = offsets.reduce((a, b) => (b.least > a.least ? b : a));
   const behind = offsets.reduce((a, b) => (b.most < a.most ? b : a));
   const gap = Math.max(0, ahead.least - behind.most);

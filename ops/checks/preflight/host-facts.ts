@@ -1,4 +1,13 @@
-// Facts of a host before a procedure starts: the script that collects them in one login, and the parser for its output.
+// Facts of a host before a procedure starts: the commands that ask for them, and the reader of their answers.
+import {
+  linesOf,
+  type Offset,
+  readBasics,
+  readVolume,
+  sectionScript,
+  type Transcript,
+  writeProbesPrelude,
+} from '../../../host/index.ts';
 import { engramWord } from '../../client/ssh.ts';
 
 /** Facts of one host; null if unknown. */
@@ -6,81 +15,85 @@ export type PreflightFacts = {
   readonly version: string | null;
   readonly sudo: boolean;
   readonly systemctl: boolean;
-  readonly curl: boolean;
   /** Free bytes on the file system of the data directory. */
   readonly freeBytes: number | null;
   /** The folder that was checked: the data directory, or its nearest existing parent. */
   readonly folder: string;
-  /** The host's clock in Unix milliseconds, read first. */
-  readonly clock: number | null;
+  /** How far its clock is ahead of the operator's. */
+  readonly clock: Offset | null;
   /** Listening sockets, such as `tcp:7432` and `udp:7946`. */
   readonly listening: ReadonlySet<string>;
   /** For each contacted peer, whether its HTTP port and its SWIM port answered this host. */
   readonly peers: ReadonlyMap<string, { readonly http: boolean; readonly swim: boolean }>;
 };
 
-/** A read-only POSIX script. Contacts the `peers` over HTTP and SWIM; there are none before the cluster exists. */
-export function hostScript(
-  peers: readonly string[],
-  ports: { readonly http: number; readonly swim: number },
-): string {
-  // Contacts all peers in parallel: the timeout of two seconds then counts only once.
-  const asked = peers.map(
-    (peer) => `(
-  for scheme in https http; do
-    curl -fksS -o /dev/null --max-time 5 $scheme://${peer}:${ports.http}/health/alive 2>/dev/null && echo "http ${peer}" && break
-  done
-  for root in '' 'sudo -n'; do $root ${engramWord} ping ${peer}:${ports.swim} --node ${peer} --timeout 2s >/dev/null 2>&1 && echo "swim ${peer}" && break; done
-) &`,
-  );
-  return `echo "clock $(date +%s%N)"
-for tool in sudo systemctl curl; do command -v $tool >/dev/null 2>&1 && echo "has $tool"; done
-sudo -n true >/dev/null 2>&1 && echo 'sudo works'
-echo "version $(engram --version 2>/dev/null)"
-folder=\${ENGRAM_DATA_DIR:-/var/lib/engram/data}
-while [ ! -e "$folder" ]; do folder=$(dirname "$folder"); done
-echo "disk $(df -Pk "$folder" | awk 'NR == 2 { print $4 }') $folder"
-for kind in tcp tcp6 udp udp6; do
-  [ ! -r /proc/net/$kind ] || sed "s/^/socket $kind /" /proc/net/$kind
-done
-${asked.join('\n')}
-wait
-echo end`;
+type Ports = { readonly http: number; readonly swim: number };
+
+/** A peer that does not answer takes up to ten seconds. */
+const limitSeconds = 15;
+
+/** The script extends its own PATH, so `LOGIN_PATH` has the one in which the operator's commands are looked up. */
+const ownCommands = {
+  sudo: 'sudo -n true',
+  systemctl: 'PATH=$LOGIN_PATH; command -v systemctl',
+  version: 'PATH=$LOGIN_PATH; engram --version 2>/dev/null',
+  folder: 'echo "$near"',
+  // With its own mount point as the second argument, the function does not search for what fills the volume.
+  volume: 'print_volume "$near" "$(stat -c %m "$near")"',
+  // The examination of `host/` asks `ss`, which a new host or a pod may not have.
+  'proc-net': `for kind in tcp tcp6 udp udp6; do
+  [ ! -r /proc/net/$kind ] || sed "s/^/$kind /" /proc/net/$kind
+done`,
+};
+
+/** Returns a read-only script that runs as the operator. There are no `peers` before the cluster exists. */
+export function hostScript(peers: readonly string[], ports: Ports): string {
+  const prelude = [
+    'read_clock',
+    'report clock 0 "$NOW"',
+    writeProbesPrelude('root'),
+    `locate_folder "\${ENGRAM_DATA_DIR:-/var/lib/engram/data}"`,
+  ].join('\n');
+  const probes = Object.fromEntries(peers.flatMap((peer) => listProbes(peer, ports)));
+  return `export LOGIN_PATH="$PATH"\n${sectionScript({ ...ownCommands, ...probes }, limitSeconds, prelude)}`;
 }
 
-/** Parses the output of the script; undefined if it is incomplete. */
+/** Returns the commands that succeed if the peer answers over HTTP and over SWIM, each with the name of its section. */
+function listProbes(peer: string, ports: Ports): readonly (readonly [string, string])[] {
+  const get = (scheme: string) =>
+    `curl -fksS -o /dev/null --max-time 5 ${scheme}://${peer}:${ports.http}/health/alive`;
+  const ping = `${engramWord} ping ${peer}:${ports.swim} --node ${peer} --timeout 2s`;
+  return [
+    [`http:${peer}`, `${get('https')} || ${get('http')}`],
+    // Only root may read the cluster's secret.
+    [`swim:${peer}`, `${ping} || sudo -n ${ping}`],
+  ];
+}
+
+/** Reads the answers to the script. Returns undefined if they are incomplete. */
 export function readHostFacts(
-  output: string,
+  transcript: Omit<Transcript, 'ending'>,
+  peers: readonly string[],
   address: string | undefined,
 ): PreflightFacts | undefined {
-  const lines = output.split('\n');
-  if (!lines.includes('end')) return undefined;
-  const after = (word: string): string | undefined =>
-    lines.find((line) => line.startsWith(`${word} `))?.slice(word.length + 1);
-  const named = (word: string) =>
-    new Set(
-      lines
-        .filter((line) => line.startsWith(`${word} `))
-        .map((line) => line.slice(word.length + 1)),
-    );
-  const has = named('has');
-  const http = named('http');
-  const swim = named('swim');
-  const disk = /^(\d+) (.+)$/.exec(after('disk') ?? '');
-  const clock = /^(\d{13})\d{6}$/.exec(after('clock') ?? '')?.[1];
+  const { sections } = transcript;
+  if (!Object.keys(ownCommands).every((name) => sections.has(name))) return undefined;
+  const { clock, storage } = readBasics(transcript);
+  const hasPassed = (name: string) => sections.get(name)?.code === 0;
   return {
-    version: /^engram (\S+)$/.exec(after('version') ?? '')?.[1] ?? null,
-    sudo: lines.includes('sudo works'),
-    systemctl: has.has('systemctl'),
-    curl: has.has('curl'),
-    freeBytes: disk === null ? null : Number(disk[1]) * 1_024,
-    folder: disk?.[2] ?? '',
-    clock: clock === undefined ? null : Number(clock),
-    listening: new Set(lines.flatMap((line) => listeningSocket(line, address))),
+    version: /^engram (\S+)$/.exec(linesOf(sections, 'version')[0] ?? '')?.[1] ?? null,
+    sudo: hasPassed('sudo'),
+    systemctl: hasPassed('systemctl'),
+    freeBytes: readVolume(storage, sections)?.bytes.free ?? null,
+    folder: linesOf(sections, 'folder')[0] ?? '',
+    clock: clock?.offset ?? null,
+    listening: new Set(
+      linesOf(sections, 'proc-net').flatMap((line) => listeningSocket(line, address)),
+    ),
     peers: new Map(
-      [...new Set([...http, ...swim])].map((peer) => [
+      peers.map((peer) => [
         peer,
-        { http: http.has(peer), swim: swim.has(peer) },
+        { http: hasPassed(`http:${peer}`), swim: hasPassed(`swim:${peer}`) },
       ]),
     ),
   };
@@ -89,12 +102,12 @@ export function readHostFacts(
 const listens = '0A';
 
 /**
- * Parses `socket tcp  1: 0A00010A:1D08 00000000:0000 0A …`, a line of /proc/net with local address and port in
+ * Parses `tcp  1: 0A00010A:1D08 00000000:0000 0A …`, a line of /proc/net with local address and port in
  * hexadecimal. With `address`, sockets bound to another address of the machine are ignored.
  */
 function listeningSocket(line: string, address: string | undefined): readonly string[] {
   const match =
-    /^socket (tcp|udp)6?\s+\d+: ([0-9A-F]+):([0-9A-F]{4}) [0-9A-F]+:([0-9A-F]{4}) ([0-9A-F]{2})/.exec(
+    /^(tcp|udp)6?\s+\d+: ([0-9A-F]+):([0-9A-F]{4}) [0-9A-F]+:([0-9A-F]{4}) ([0-9A-F]{2})/.exec(
       line,
     );
   if (match === null) return [];

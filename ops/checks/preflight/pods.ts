@@ -1,4 +1,5 @@
 // The checks of `preflight` for nodes that are pods.
+import { readSections } from '../../../host/index.ts';
 import { type CheckResult, verdictOf } from '../../cli/check-list.ts';
 import { podTarget, type StatefulSet } from '../../client/kubernetes/stateful-set.ts';
 import { ports } from '../../client/ports.ts';
@@ -29,13 +30,12 @@ export async function checkPods(
         ['sh', '-c', hostScript([], ports)],
         podTimeoutMs,
       );
-      return {
-        node,
-        url,
-        err,
-        facts: readHostFacts(out, undefined),
-        asked: [before, firstAt] as const,
-      };
+      const transcript = {
+        host: node,
+        sections: readSections(out),
+        between: [before, firstAt],
+      } as const;
+      return { node, url, err, facts: readHostFacts(transcript, [], undefined) };
     }),
   );
   const known = reports.flatMap(({ facts, ...rest }) => (facts ? [{ ...rest, facts }] : []));

@@ -21,15 +21,14 @@ function host(node: string, change: Partial<PreflightFacts> = {}): HostReport {
     version: '0.2.0',
     sudo: true,
     systemctl: true,
-    curl: true,
     freeBytes: 100 * 2 ** 30,
     folder: '/var/lib/engram',
-    clock: 1_000_050,
+    clock: [-50, 50],
     listening: new Set(),
     peers: new Map(names.map((name) => [name, { http: true, swim: true }])),
     ...change,
   };
-  return { node, facts, asked: [1_000_000, 1_000_100] };
+  return { node, facts };
 }
 
 const three = () => names.map((name) => host(name));
@@ -78,7 +77,7 @@ describe('what is missing is named', () => {
   test('a host that ssh does not reach', () => {
     const reports: HostReport[] = [
       host('node-1', { peers: new Map([['node-2', { http: true, swim: true }]]) }),
-      { node: 'node-2', facts: 'Connection timed out', asked: [0, 1] },
+      { node: 'node-2', facts: 'Connection timed out' },
     ];
     expect(notOk(reports)).toEqual(['fail ssh reaches every host: node-2: Connection timed out']);
   });
@@ -100,7 +99,9 @@ test('clocks that agree are never called different, however long the logins take
         // The true time of the reading, and a clock that is at most `offset` away from it.
         const at = 1_000_000 + before + read;
         const clock = at + (index % 2 === 0 ? offset : -offset);
-        return { ...host(`node-${index}`, { clock }), asked: [1_000_000 + before, at + after] };
+        return host(`node-${index}`, {
+          clock: [clock - (at + after), clock - (1_000_000 + before)],
+        });
       });
       const found = checkBeforehand(operator, reports, limits);
       expect(found.find(({ name }) => name === 'clocks agree')?.state).toBe('ok');
@@ -109,7 +110,7 @@ test('clocks that agree are never called different, however long the logins take
 });
 
 test('a clock that is certainly wrong is found, and the proven part of its error is named', () => {
-  const reports = [host('node-1'), host('node-2', { clock: 1_003_050 })];
+  const reports = [host('node-1'), host('node-2', { clock: [2_950, 3_050] })];
   expect(notOk(reports)).toContainEqual(
     'fail clocks agree: node-2 is at least 2900 ms ahead of node-1, expected at most 500 ms',
   );

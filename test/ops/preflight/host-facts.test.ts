@@ -1,38 +1,50 @@
 // What a host says about itself, read from what the script prints there.
+import { createServer } from 'node:http';
 import { execa } from 'execa';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
+import { readSections } from '../../../host/index.ts';
 import { hostScript, readHostFacts } from '../../../ops/checks/preflight/host-facts.ts';
 
-const ports = { http: 7432, swim: 7946 };
-
-const output = `clock 1767607200123456789
-has sudo
-has systemctl
-has curl
-sudo works
+const output = `Welcome to node-1
+clock 1767607200.123
+clock @exit 0
+sudo @exit 0
+systemctl /usr/bin/systemctl
+systemctl @exit 0
 version engram 0.2.0
-disk 10485760 /var/lib/engram
-socket tcp   sl  local_address rem_address   st tx_queue
-socket tcp    0: 0A01000A:1D08 00000000:0000 0A 00000000:00000000 00:00000000
-socket tcp    1: 0B01000A:0016 00000000:0000 0A 00000000:00000000 00:00000000
-socket tcp    2: 0A01000A:C350 0B01000A:1D08 01 00000000:00000000 00:00000000
-socket udp    3: 00000000:1F0A 00000000:0000 07 00000000:00000000 00:00000000
-socket udp    4: 0A01000A:9999 0B01000A:1F0A 01 00000000:00000000 00:00000000
-http node-2
-swim node-2
-http node-3
-end
+version @exit 0
+folder /var/lib/engram
+folder @exit 0
+volume /var/lib/engram
+volume /var
+volume 4096 5242880 2621440 1000 900 2621440
+volume @exit 0
+proc-net tcp   sl  local_address rem_address   st tx_queue
+proc-net tcp    0: 0A01000A:1D08 00000000:0000 0A 00000000:00000000 00:00000000
+proc-net tcp    1: 0B01000A:0016 00000000:0000 0A 00000000:00000000 00:00000000
+proc-net tcp    2: 0A01000A:C350 0B01000A:1D08 01 00000000:00000000 00:00000000
+proc-net udp    3: 00000000:1F0A 00000000:0000 07 00000000:00000000 00:00000000
+proc-net udp    4: 0A01000A:9999 0B01000A:1F0A 01 00000000:00000000 00:00000000
+proc-net @exit 0
+http:node-2 @exit 0
+swim:node-2 @exit 0
+http:node-3 @exit 0
+swim:node-3 @exit 1
 `;
 
+function read(text: string, peers: readonly string[] = [], address?: string) {
+  const between = [1_767_607_200_000, 1_767_607_200_200] as const;
+  return readHostFacts({ host: 'node-1', sections: readSections(text), between }, peers, address);
+}
+
 test('everything that a host says is read', () => {
-  expect(readHostFacts(output, undefined)).toEqual({
+  expect(read(output, ['node-2', 'node-3'])).toEqual({
     version: '0.2.0',
     sudo: true,
     systemctl: true,
-    curl: true,
     freeBytes: 10 * 2 ** 30,
     folder: '/var/lib/engram',
-    clock: 1_767_607_200_123,
+    clock: [-77, 123],
     listening: new Set(['tcp:7432', 'tcp:22', 'udp:7946']),
     peers: new Map([
       ['node-2', { http: true, swim: true }],
@@ -42,28 +54,34 @@ test('everything that a host says is read', () => {
 });
 
 test('a socket on another address of the machine is not the host’s', () => {
-  expect(readHostFacts(output, '10.0.1.10')?.listening).toEqual(new Set(['tcp:7432', 'udp:7946']));
+  expect(read(output, [], '10.0.1.10')?.listening).toEqual(new Set(['tcp:7432', 'udp:7946']));
 });
 
 test('a login that was cut off gives no facts', () => {
-  expect(readHostFacts(output.replace('end\n', ''), undefined)).toBeUndefined();
-  expect(readHostFacts('', undefined)).toBeUndefined();
+  expect(read(output.replace('proc-net @exit 0\n', ''))).toBeUndefined();
+  expect(read('')).toBeUndefined();
 });
 
 test('what a host cannot say is not made up', () => {
-  expect(readHostFacts('clock 17676072003N\nversion \ndisk  \nend\n', undefined)).toMatchObject({
-    version: null,
-    sudo: false,
-    freeBytes: null,
-    clock: null,
-  });
+  const failed = output
+    .replace('1767607200.123', '1767607200.N')
+    .replaceAll(/(?<!clock) @exit 0/g, ' @exit 1');
+  expect(read(failed)).toMatchObject({ version: null, sudo: false, freeBytes: null, clock: null });
 });
 
 test('the script runs in a plain shell, comes to its end and tells of this machine', async () => {
-  const { stdout } = await execa('sh', ['-c', hostScript([], ports)], {
-    env: { ENGRAM_DATA_DIR: '/tmp/there-is-no/such/folder' },
+  const server = createServer((_request, response) => response.end());
+  await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve));
+  onTestFinished(() => void server.close());
+  const { port } = server.address();
+  const script = hostScript(['127.0.0.1'], { http: port, swim: port });
+  const { stdout } = await execa('sh', ['-c', script], {
+    env: { ENGRAM_DATA_DIR: '/tmp/there-is-no/such/folder', no_proxy: '*' },
   });
-  const facts = readHostFacts(stdout, undefined);
+  const facts = read(stdout, ['127.0.0.1']);
   expect(facts?.freeBytes).toBeGreaterThan(0);
   expect(facts?.folder).toBe('/tmp');
+  expect(facts?.clock).not.toBeNull();
+  expect(facts?.listening).toContain(`tcp:${port}`);
+  expect(facts?.peers.get('127.0.0.1')).toEqual({ http: true, swim: false });
 });
