@@ -66,7 +66,15 @@ export class Lock {
     this.#borrowed = known.find((reading) => this.#isBorrowed(reading))?.mark;
     const until = new Date(this.#marks.now() + markMs).toISOString().replace(/\.\d+Z$/, 'Z');
     const nodes = known.map(({ node }) => node);
-    const own: Mark = { who: this.#marks.operator, why: this.why, until, nodes, automatic: true };
+    const { kind } = this.#borrowed ?? this.#work;
+    const own: Mark = {
+      who: this.#marks.operator,
+      why: this.why,
+      until,
+      nodes,
+      automatic: true,
+      ...(kind && { kind }),
+    };
     // In the order of the names, so that of two colleagues who begin at once, one loses at the first node.
     for (const reading of known)
       await this.#mark(reading, this.#isBorrowed(reading) && reading.mark ? reading.mark : own);
@@ -110,18 +118,21 @@ export class Lock {
       throw refuseBegun(node, mark);
   }
 
-  #mayRunUnder({ who, why }: Mark): boolean {
-    return why === this.#during || (who === this.#marks.operator && this.#isSameWork(why));
+  #mayRunUnder(mark: Mark): boolean {
+    return (
+      mark.why === this.#during || (mark.who === this.#marks.operator && this.#isSameWork(mark))
+    );
   }
 
-  #isSameWork(why: string): boolean {
-    return why === this.#work.why || this.#work.replaces?.test(why) === true;
+  #isSameWork({ why, kind }: Mark): boolean {
+    const { replaces = [] } = this.#work;
+    return why === this.#work.why || (kind !== undefined && replaces.includes(kind));
   }
 
   /** A mark that a person has set, or that other work has left, is not this work's to end. */
   #isBorrowed({ state, mark }: MarkReading): boolean {
     if (state !== 'active' || mark === undefined) return false;
-    const isLeftOver = this.#isSameWork(mark.why) || mark.holder?.work === this.#work.why;
+    const isLeftOver = this.#isSameWork(mark) || mark.holder?.work === this.#work.why;
     return !(mark.automatic && isLeftOver);
   }
 

@@ -1,4 +1,5 @@
 // What a procedure consists of: pure rules, and the access to the cluster that they decide about.
+import type { WorkKind } from '../client/maintenance/mark.ts';
 
 /** One part of a procedure, as data. The plan prints `what`, and the run prints it again when it begins that part. */
 export type Task = { readonly what: string };
@@ -27,8 +28,10 @@ export type Work = {
   readonly nodes: readonly string[];
   /** Nodes that the work relies on without marking them. Nobody else may be working on them. */
   readonly others?: readonly string[];
-  /** Matches the reasons of the operator's own earlier work, which this work takes over or runs under. */
-  readonly replaces?: RegExp;
+  /** Other work may name this in `replaces`. */
+  readonly kind?: WorkKind;
+  /** The operator's own earlier work of these kinds is taken over. */
+  readonly replaces?: readonly WorkKind[];
   /** Half done, the work leaves a state that nobody else must try to repair, so its marks stay. */
   readonly keepsMarks?: boolean;
   /** The work is a repair, which a full or read-only disk must not prevent. It goes on where no mark can be written. */

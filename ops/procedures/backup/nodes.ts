@@ -14,7 +14,14 @@ import {
 /** A restore and its revert have the same reason, so that either one ends the other. */
 export function describeWork({ targetMs }: RestoreRequest, nodes: readonly string[]): Work {
   const why = `restore to ${targetMs / 1_000}`;
-  return { why, nodes, replaces: /^restore to /, keepsMarks: true, changesHosts: true };
+  return {
+    why,
+    nodes,
+    kind: 'restore',
+    replaces: ['restore'],
+    keepsMarks: true,
+    changesHosts: true,
+  };
 }
 
 /** Whether an earlier call with this very moment has stopped before its end. */

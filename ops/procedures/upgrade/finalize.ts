@@ -11,7 +11,7 @@ export function finalizeRules(destination: string | undefined): Rules<Versions, 
     work: (state) => ({
       why: `finalize ${findNewest(state)}`,
       nodes: listIds(state.cluster),
-      replaces: /^upgrade (to|by) /,
+      replaces: ['upgrade'],
     }),
     plan: (state) => planFinalize(state, destination),
     verify: ({ version }, before) =>

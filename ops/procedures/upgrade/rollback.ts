@@ -22,7 +22,8 @@ export function rollbackRules(to: string | undefined): Rules<UpgradeState, Upgra
     work: ({ version, cluster }) => ({
       why: `rollback to ${version}`,
       nodes: listIds(cluster),
-      replaces: /^(upgrade|rollback) (to|by) /,
+      kind: 'rollback',
+      replaces: ['upgrade', 'rollback'],
       changesHosts: true,
     }),
     plan: (state, past) => planRollback(state, past, to),

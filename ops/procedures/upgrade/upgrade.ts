@@ -53,7 +53,7 @@ export function upgradeRules(request: UpgradeRequest): Rules<UpgradeState, Upgra
     work: (state) => ({
       why: `upgrade to ${findTarget(state, request)}`,
       nodes: listIds(state.cluster),
-      replaces: /^upgrade by /,
+      kind: 'upgrade',
       changesHosts: true,
     }),
     plan: (state, past) => {

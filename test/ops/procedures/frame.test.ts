@@ -351,10 +351,32 @@ describe('the lock', () => {
     expect(world.marks()).toEqual({ [node]: foreign });
   });
 
-  test('takes over what the work replaces', async () => {
-    const world = createWorld({ a: markOf({ why: 'prime', automatic: true }) });
-    await world.run({ work: { replaces: /^prime/ } });
+  test.for([
+    ['names its kind', { why: 'prime', kind: 'upgrade' }],
+    ['is of release 0.4.0', { why: 'upgrade to 0.2.0' }],
+  ] as const)('takes over what the work replaces, if the mark %s', async ([, mark]) => {
+    const world = createWorld({ a: markOf({ ...mark, automatic: true }) });
+    await world.run({ work: { replaces: ['upgrade'] } });
     expect(world.marks()).toEqual({});
+  });
+
+  test.for([{ why: 'upgrade to 0.2.0', kind: 'rollback' }, { why: 'no upgrade to 0.2.0' }])(
+    'does not take over other work, such as %o',
+    async (mark) => {
+      const world = createWorld({ a: markOf({ ...mark, automatic: true }) });
+      await expect(world.run({ work: { replaces: ['upgrade'] } })).rejects.toThrow(Refusal);
+    },
+  );
+
+  test('writes the kind of its work into its marks', async () => {
+    const world = createWorld();
+    const kinds: unknown[] = [];
+    const act = async ({ node }) => {
+      kinds.push(world.marks()[node].kind);
+      world.painted.push(node);
+    };
+    await world.run({ work: { kind: 'restore' }, access: { act } });
+    expect(kinds).toEqual(['restore', 'restore']);
   });
 
   test.for([

@@ -54,6 +54,7 @@ describe('an upgrade', () => {
     ]);
     expect(rulesOf().work(state)).toMatchObject({
       why: 'upgrade to 0.2.0',
+      kind: 'upgrade',
       nodes: ['a', 'b', 'c', 'd'],
     });
   });
@@ -298,9 +299,7 @@ describe('finalizing', () => {
 
   test("runs under the operator's own upgrade, and not under a rollback", () => {
     const { replaces } = rules.work(stateOf(allUpgraded));
-    expect(
-      ['upgrade to 0.2.0', 'upgrade by ann', 'rollback to 0.1.0'].map((why) => replaces.test(why)),
-    ).toEqual([true, true, false]);
+    expect(replaces).toEqual(['upgrade']);
   });
 
   test.for([

@@ -66,14 +66,12 @@ describe('the plan', () => {
     const work = restoreRules(request).work(observe());
     expect(work).toMatchObject({
       why: 'restore to 1767607200',
+      kind: 'restore',
+      replaces: ['restore'],
       nodes,
       keepsMarks: true,
       changesHosts: true,
     });
-    expect(['restore to 5', 'no restore to 5'].map((why) => work.replaces?.test(why))).toEqual([
-      true,
-      false,
-    ]);
   });
 
   test('needs no logs for the moment of the snapshot itself', () => {
