@@ -1,5 +1,6 @@
 // The StatefulSet whose pods are the nodes. A node's id is the name of its pod.
 import { Failure, Refusal } from '../../cli/failure.ts';
+import { readPings } from '../ping.ts';
 import { ports } from '../ports.ts';
 import type { Target } from '../targets.ts';
 import { execIn, read, request } from './api.ts';
@@ -121,11 +122,11 @@ export class StatefulSet {
   ): Promise<readonly string[] | string> {
     if (peers.length === 0) return [];
     const sockets = peers.map(({ url }) => `${new URL(url).hostname}:${ports.swim}`);
-    const { out, err } = await execIn(pod, ['engram', 'ping', ...sockets], timeoutMs);
-    const lines = out.split('\n').filter((line) => /answered in|No answer from/.test(line));
-    if (lines.length !== peers.length)
+    const { out, err } = await execIn(pod, ['engram', 'ping', ...sockets, '--json'], timeoutMs);
+    const answered = readPings(out);
+    if (answered?.length !== peers.length)
       return err.trim().split('\n')[0] || '`engram ping` printed nothing';
-    return peers.filter((_, at) => !lines[at]?.includes('answered in')).map(({ node }) => node);
+    return peers.filter((_, at) => !answered[at]).map(({ node }) => node);
   }
 }
 

@@ -8,6 +8,8 @@ export type ConformanceFinding = {
   /** `present`: the route is there, but no result of it was seen. `unknown`: the server did not tell. */
   readonly state: 'ok' | 'present' | 'wrong-shape' | 'missing' | 'unknown';
   readonly detail: string;
+  /** The server has not accepted the operator's key for it. */
+  readonly refused?: true;
 };
 
 /** Judges the answer to a valid request. Undefined if it is an error that leaves open whether the route exists. */
@@ -29,6 +31,7 @@ export function judgeResult(
       : { state: 'wrong-shape', detail: `status ${answer.status}, expected ${status}` };
   }
   const detail = wordsFor(answer);
+  if ([401, 403].includes(answer.status)) return { state: 'unknown', detail, refused: true };
   if (isUndecided(answer)) return { state: 'unknown', detail };
   if (answer.status === 405 || answer.status === 501) return { state: 'missing', detail };
   if (answer.status === 404) return errorOf(answer) ? undefined : { state: 'missing', detail };
@@ -70,10 +73,10 @@ export function judgeSilentRoute(
     : { state: 'unknown', detail: `not tried; a GET of its path got ${detail}` };
 }
 
-/** The server or a proxy refused the request before it reached the operation. */
+/** Returns whether the server or a proxy has ended the request before it reached the operation. */
 function isUndecided(answer: HttpResponse): boolean {
   const isRedirect = answer.status >= 300 && answer.status < 400;
-  return isRedirect || [401, 403, 408, 429].includes(answer.status) || isGatewayError(answer);
+  return isRedirect || [408, 429].includes(answer.status) || isGatewayError(answer);
 }
 
 function wordsFor(answer: HttpResponse): string {

@@ -76,9 +76,7 @@ function mostWanted(rows: readonly Dependent[]): readonly string[] {
 
 function verdictText({ server, verdict, operations }: Summary): string {
   if (verdict === 'conforms') return green(`${server} conforms`);
-  const isRefused = operations.some(
-    ({ state, detail }) => state === 'unknown' && /^40[13] /.test(detail),
-  );
+  const isRefused = operations.some(({ refused }) => refused);
   const advice = isRefused
     ? '; it refused requests, so set ENGRAM_API_KEY to a key with more rights'
     : '';
