@@ -43,7 +43,7 @@ export {
 } from './edit/toml.ts';
 export { type HostFile, type Login, readFile, replaceFile } from './edit/transfer.ts';
 export type { Evidence } from './evidence/evidence.ts';
-export { type Lead, rankLeads, strengths } from './evidence/lead.ts';
+export { type Lead, type LeadLabel, rankLeads, strengths } from './evidence/lead.ts';
 export {
   type FixPrecondition,
   findHostPrecondition,
@@ -72,6 +72,7 @@ export type {
   Certificate,
   DeniedPath,
   Exit,
+  HostFacts,
   Link,
   Network,
   Service,
@@ -101,7 +102,7 @@ export { assignBlame, listPairs, type Pair } from './findings/links.ts';
 export type { Protocol } from './findings/losses.ts';
 export { checkNames } from './findings/names.ts';
 export { checkPorts, listLoopbackListeners } from './findings/ports.ts';
-export { viewLog, viewService } from './findings/service.ts';
+export { viewBasics } from './findings/service.ts';
 export { groupShared } from './findings/shared.ts';
 export { checkFolder } from './findings/storage.ts';
 export { checkTraffic } from './findings/traffic.ts';

@@ -8,7 +8,7 @@ import {
 } from '../findings/certificates.ts';
 import type { Network, Service } from '../findings/facts.ts';
 import { formatCommand } from '../findings/format.ts';
-import { viewLog, viewService } from '../findings/service.ts';
+import { viewBasics } from '../findings/service.ts';
 import type { DataFolder } from '../findings/storage.ts';
 import type { Unrunnable } from '../findings/unit.ts';
 import { quoteWords } from '../model/change.ts';
@@ -30,9 +30,12 @@ export function viewHost(
   examined: Host,
   answers: Sections,
 ): ServiceView | undefined {
-  const { clock, storage } = examined;
-  const service = viewAnyService(plan.unit, examined);
-  if (!clock || !service) return undefined;
+  const facts = viewBasics(examined, {
+    unit: plan.unit,
+    findError: (text) => findError(text, plan.unit),
+  });
+  if (facts === null) return undefined;
+  const service = excuseBoot(facts.service, examined);
   const host = { id: plan.host, login: quoteWords('ssh', plan.host) };
   const isRunning = service.state === 'running';
   // A frozen process is active and keeps its ports, so only a health check can speak for it.
@@ -41,10 +44,10 @@ export function viewHost(
     ...host,
     traits: { unit: plan.unit },
     service,
-    log: viewLog(examined).map((line) => maskLine(line)),
+    log: facts.log.map(({ time, text }) => ({ time, text: maskLine(text) })),
     responds,
     isServing: responds,
-    clock: { offset: clock.offset, command: formatCommand(host, 'date', '-u') },
+    clock: { offset: facts.clock, command: formatCommand(host, 'date', '-u') },
     network: readOwnNetwork(plan, examined, answers),
     ports: plan.ports,
     accepts: isRunning && !service.frozen,
@@ -54,7 +57,7 @@ export function viewHost(
     isMissed: false,
     isCutOff: !responds,
     hasProfile: plan.hasProfile,
-    folders: readFolders(plan, storage, answers),
+    folders: readFolders(plan, examined.storage, answers),
     certificates: readCertificates(plan, answers, host),
     revocationLists: plan.certificates.flatMap((path, index) => {
       const until = readRevocationEnd(linesOf(answers, `certificate:${index}`).join('\n'));
@@ -64,11 +67,15 @@ export function viewHost(
   };
 }
 
-function viewAnyService(unit: string, host: Host): Service | null {
-  const findError = (text: string) =>
-    errorWords.test(text) && !text.startsWith(`${unit}.service: `) ? maskLine(text) : undefined;
-  const service = viewService(host, { unit, findError });
-  if (service?.startsAtBoot !== false) return service;
+function findError(text: string, unit: string): string | undefined {
+  return errorWords.test(text) && !text.startsWith(`${unit}.service: `)
+    ? maskLine(text)
+    : undefined;
+}
+
+/** Leaves it open whether a unit starts at boot, if it is not enabled and something else may start it. */
+function excuseBoot(service: Service, host: Host): Service {
+  if (service.startsAtBoot !== false) return service;
   // A generator may enable it anew at each boot, as for PostgreSQL, or a socket or another unit may start it.
   const { properties } = host;
   const hasStarter = ['WantedBy', 'RequiredBy', 'TriggeredBy'].some((name) => properties[name]);

@@ -5,7 +5,7 @@ import { listAnswers } from '../evidence/answers.ts';
 import { listOwnLines } from '../evidence/errors.ts';
 import type { Evidence } from '../evidence/evidence.ts';
 import { isFalseAlarm, isIdle } from '../evidence/false-alarms.ts';
-import { type Lead, type Sign, strengths } from '../evidence/lead.ts';
+import { type Lead, type LeadLabel, type Sign, strengths } from '../evidence/lead.ts';
 import type { Names } from '../evidence/own-settings.ts';
 import { findHostPrecondition } from '../evidence/preconditions.ts';
 import { createScenes, type Scene } from '../evidence/scene.ts';
@@ -206,7 +206,7 @@ export function formatServiceReport(report: ServiceReport, isWhole: boolean): st
 }
 
 /** What the service logs, and what stands in its way, is worth a look even if it proves no fault. */
-const notableLabels: readonly string[] = ['Its log', 'Filter', 'Denied', 'Disk', 'Failed'];
+const notableLabels: readonly LeadLabel[] = ['Its log', 'Filter', 'Denied', 'Disk', 'Failed'];
 
 /** Without a finding, failures that are over and leads that merely could matter would only worry the reader. */
 function keepNotable(evidence: Evidence): Evidence {

@@ -18,10 +18,44 @@ export const strengths = {
   direct: 100,
 } as const;
 
+/** The kinds of leads, each as the screen spells it in its first column. */
+export type LeadLabel =
+  | 'Answers'
+  | 'Changed'
+  | 'Check'
+  | 'Client'
+  | 'Copies'
+  | 'Denied'
+  | 'Differs'
+  | 'Disk'
+  | 'Failed'
+  | 'File'
+  | 'Filter'
+  | 'Its log'
+  | 'Job'
+  | 'Key'
+  | 'Limit'
+  | 'Load'
+  | 'Logged'
+  | 'Name'
+  | 'Needs'
+  | 'Network'
+  | 'New files'
+  | 'Ordered'
+  | 'Port'
+  | 'Queue'
+  | 'Refused'
+  | 'Reload'
+  | 'Settings'
+  | 'Snapshot'
+  | 'Space'
+  | 'Symptom'
+  | 'Upgrade'
+  | 'Voters';
+
 export type Lead = {
   readonly hosts: readonly string[];
-  /** The word in the first column, such as `Changed`. */
-  readonly label: string;
+  readonly label: LeadLabel;
   /** The thing to look at: a path, a unit or a client. */
   readonly object: string;
   /** What makes it the same lead on another host. By default, that is the object. */

@@ -1,10 +1,22 @@
 // What the findings know about a service on its host: plain data without secrets. Null always means "not known", never "fine".
 // Times are Unix milliseconds. Bundles store these shapes, so a field is never renamed.
+import type { Offset } from '../model/host.ts';
 import type { Interface, Listener } from '../model/network.ts';
 import type { Unit } from '../model/unit.ts';
 import type { Block } from '../network/blocks.ts';
 import type { Route } from '../network/routes.ts';
 import type { Limiter } from '../network/shaping.ts';
+
+/** What both doctors know of every host that has answered, also without root. */
+export type HostFacts = {
+  readonly clock: Offset;
+  readonly service: Service;
+  /** The end of the service's log, oldest first. */
+  readonly log: readonly LogEntry[];
+};
+
+/** `time` is in ISO 8601. A bundle has both in one line. */
+export type LogEntry = { readonly time: string; readonly text: string };
 
 export type Certificate = {
   readonly from: number;

@@ -26,11 +26,7 @@ function isRoutine(text: string, unit: string): boolean {
 export function quoteLastError(host: UnitView, now: number): string | undefined {
   const known = findCurrentFailure(host)?.error;
   if (known) return `Last error: ${known}`;
-  const lines = host.log.map((line) => {
-    const [, time = '', text = ''] = /^(\S+) (.*)$/.exec(line) ?? [];
-    return { time, text };
-  });
-  const complaints = dropStackTraces(lines).flatMap(({ time, text }) => {
+  const complaints = dropStackTraces(host.log).flatMap(({ time, text }) => {
     const isComplaint = text.startsWith('{')
       ? text.includes('"level":"error"')
       : !isRoutine(text, host.traits.unit);

@@ -88,7 +88,10 @@ export function checkLimits(
   const { unit, fatalLimits } = host.traits;
   const said = failure
     ? `${failure.result} ${failure.status} ${failure.error}`
-    : host.log.slice(-recentLines).join('\n');
+    : host.log
+        .slice(-recentLines)
+        .map(({ text }) => text)
+        .join('\n');
   return (Object.keys(rules) as Limit[]).flatMap((limit) => {
     const { directive, least, describe } = rules[limit];
     const value = service.limits[limit];

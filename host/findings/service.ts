@@ -3,7 +3,7 @@ import type { HostBasics } from '../model/host.ts';
 import type { LogLine } from '../model/journal.ts';
 import { maskLikelySecrets } from '../model/mask.ts';
 import { readNumber } from '../model/unit.ts';
-import type { Exit, Service } from './facts.ts';
+import type { Exit, HostFacts, LogEntry } from './facts.ts';
 
 export type LogFormat = {
   /** Without `.service`. */
@@ -25,12 +25,12 @@ const toEntry = ({ at, indent = '', text }: LogLine): Entry => ({
 });
 
 /** Returns null if the host has not said what time it is, or whether the service is active. */
-export function viewService(host: HostBasics, format: LogFormat): Service | null {
+export function viewBasics(host: HostBasics, format: LogFormat): HostFacts | null {
   const { clock, unit, properties } = host;
   if (clock === undefined || unit === null) return null;
   const failures = (readNumber(properties, 'NRestarts') ?? 0) + (unit.state === 'failing' ? 1 : 0);
   const exits = failures === 0 ? [] : listExits(host, clock.now, format).slice(-failures);
-  return { ...unit, exits };
+  return { clock: clock.offset, service: { ...unit, exits }, log: viewLog(host) };
 }
 
 /** Returns the failures, oldest first. `now` is the host's time. */
@@ -88,9 +88,9 @@ function findSetupError(text: string, unit: string): string | undefined {
 }
 
 /** Returns the log without the lines of the configuration that a syntax error quotes. */
-export function viewLog({ log }: HostBasics): readonly string[] {
+function viewLog({ log }: HostBasics): readonly LogEntry[] {
   return log
     .map(toEntry)
     .filter(({ text }) => !/^\s*\d+: /.test(text))
-    .map(({ at, text }) => `${new Date(at).toISOString()} ${maskLikelySecrets(text)}`);
+    .map(({ at, text }) => ({ time: new Date(at).toISOString(), text: maskLikelySecrets(text) }));
 }

@@ -3,7 +3,7 @@
 import type { Limit } from '../model/directives.ts';
 import type { Offset } from '../model/host.ts';
 import type { Interface } from '../model/network.ts';
-import type { Exit, Network, Service } from './facts.ts';
+import type { Exit, LogEntry, Network, Service } from './facts.ts';
 import type { Finding, Severity } from './finding.ts';
 
 /** The thing that a failure is due to, and the edit that should end it. */
@@ -31,7 +31,7 @@ export type UnitView = {
   readonly login: string;
   readonly traits: Traits;
   readonly service: Service | null;
-  readonly log: readonly string[];
+  readonly log: readonly LogEntry[];
   /** It answers, if only on its own host. */
   readonly responds: boolean;
   /** It has said that it works, so its earlier failures are over. */

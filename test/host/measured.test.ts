@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { chooseExitCode } from '../../host/commands/service-report.ts';
 import { checkUnit } from '../../host/findings/unit.ts';
-import { readBasics, viewService } from '../../host/index.ts';
+import { readBasics, viewBasics } from '../../host/index.ts';
 import { answered, judge, judgeAll } from './report-hosts.ts';
 import { transcribe } from './transcripts.ts';
 
@@ -26,7 +26,7 @@ test('clients on one host say nothing about another', () => {
 function examine(properties: readonly string[], more: Record<string, readonly string[]>) {
   const unit = ['Id=db.service', 'LoadState=loaded', 'UnitFileState=enabled', ...properties];
   const host = readBasics(transcribe('db-a', { clock: ['0'], unit, ...more }));
-  const service = viewService(host, { unit: 'db', findError: () => undefined });
+  const service = viewBasics(host, { unit: 'db', findError: () => undefined })?.service;
   const responds = service?.state === 'running';
   const view = { id: 'db-a', login: 'ssh db-a', traits: { unit: 'db' }, log: [], service };
   return checkUnit({ ...view, responds, isServing: responds })

@@ -14,7 +14,7 @@ import { collect, type Memory } from './collect/collect.ts';
 import { addDisks } from './collect/disks.ts';
 import { describeFirstSample, listOpeningLines, type Opening } from './evidence/opening.ts';
 import { examineCluster, type Source } from './examine.ts';
-import type { Facts } from './facts.ts';
+import type { Facts, NodeFacts } from './facts.ts';
 import { takeFirstSample } from './first-sample.ts';
 import { inspectCluster } from './inspect.ts';
 import { realClock } from './look.ts';
@@ -111,7 +111,7 @@ export async function doctor(options: DoctorOptions): Promise<number> {
         },
         false,
       ),
-      facts,
+      facts: { ...facts, nodes: facts.nodes.map(formatLog) },
       evidence: formatEvidence(examined.evidence),
     });
   }
@@ -142,6 +142,14 @@ function chooseAlert(given: string | undefined): string | undefined {
 /** In a scenario that is being recorded, the first call of `doctor` writes the file, and later ones leave it alone. */
 function saveFirstFacts(path: string | undefined, saved: SavedFacts): void {
   if (path && !existsSync(path)) writeFileSync(path, formatSavedFacts(saved), { mode: 0o600 });
+}
+
+/** Returns the facts of a node with each entry of its log as one line, as a person reads it. */
+function formatLog({ host, ...node }: NodeFacts): object {
+  return {
+    ...node,
+    host: host && { ...host, log: host.log.map(({ time, text }) => `${time} ${text}`) },
+  };
 }
 
 function writeBundle(path: string, content: object): void {

@@ -4,10 +4,10 @@
 import {
   type Certificate,
   type DeniedPath,
+  type HostFacts,
   type Network,
   noAnswerInTime,
   type Offset,
-  type Service,
   type Volume,
 } from '../../../host/index.ts';
 import type { Disk, History } from '../../client/disks.ts';
@@ -60,7 +60,7 @@ export type NodeFacts = {
   /** The words before a command that is to run on its host, such as `ssh db-a`. */
   readonly login: string;
   readonly api: ApiFacts;
-  readonly host: HostFacts | null;
+  readonly host: NodeHost | null;
   readonly pod?: PodFacts;
   /** Reading a disk is costly, so this is absent unless the other facts call for it. */
   readonly disk?: Disk;
@@ -151,11 +151,8 @@ export type NodeSettings = {
   readonly authorityFile: string | null;
 };
 
-export type HostFacts = {
-  readonly clock: Offset | null;
-  readonly service: Service;
-  /** The end of the node's log, for an escalation. */
-  readonly log: readonly string[];
+/** What is known of any service's host, and the answers to Engram's own questions, which need root. */
+export type NodeHost = HostFacts & {
   readonly program: Program | null;
   readonly configuration: Configuration | null;
   readonly data: Data | null;

@@ -314,13 +314,15 @@ test.for([
 ] as const)('the last error is the line above a stack trace of %s', ([, error, trace]) => {
   const { facts, host, stop } = cluster();
   stop('db-b', 'failing');
-  host('db-b').log = [error, ...trace].map((text) => `T ${text}`);
+  host('db-b').log = [error, ...trace].map((text) => ({ time: 'T', text }));
   expect(diagnose(facts)[0]?.evidence).toContain(`Last error, at T: ${error.trim()}`);
 });
 
 test('a failed service has its last error quoted, whoever wrote it', () => {
   const { facts, host, stop } = cluster();
   stop('db-b', 'failing');
-  host('db-b').log = ['T wrapper: 3: vault: not found', 'T engram.service: Failed with result'];
+  host('db-b').log = ['wrapper: 3: vault: not found', 'engram.service: Failed with result'].map(
+    (text) => ({ time: 'T', text }),
+  );
   expect(diagnose(facts)[0]?.evidence).toContain('Last error, at T: wrapper: 3: vault: not found');
 });

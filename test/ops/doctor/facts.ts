@@ -1,10 +1,10 @@
 // The facts of a healthy cluster, for tests to spoil.
 import { readSettings } from '../../../ops/commands/doctor/collect/settings.ts';
-import type { Facts, HostFacts, NodeFacts } from '../../../ops/commands/doctor/facts.ts';
+import type { Facts, NodeFacts, NodeHost } from '../../../ops/commands/doctor/facts.ts';
 
 export type Writable<T> = { -readonly [Key in keyof T]: Writable<T[Key]> };
 type Known<T> = { [Key in keyof T]: NonNullable<T[Key]> };
-export type Host = Writable<Known<HostFacts>>;
+export type Host = Writable<Known<NodeHost>>;
 
 export const now = Date.parse('2030-01-01T00:00:00Z');
 const day = 86_400_000;
@@ -47,7 +47,7 @@ function nodeOf(id: string, ids: readonly string[]): NodeFacts {
   };
 }
 
-function hostOf(id: string, ids: readonly string[]): HostFacts {
+function hostOf(id: string, ids: readonly string[]): NodeHost {
   const settings = readSettings({
     'cluster.enabled': 'true',
     'cluster.node_id': id,

@@ -1,10 +1,13 @@
 // Output of hosts that the test machines cannot produce.
 import { expect, test } from 'vitest';
 import { readVolume } from '../../../host/collect/read-storage.ts';
-import { readBasics, viewLog } from '../../../host/index.ts';
+import { readBasics } from '../../../host/index.ts';
 import { readSections } from '../../../host/model/sections.ts';
 import { readNodeNetwork } from '../../../ops/commands/doctor/collect/read-network.ts';
-import { readNodeService } from '../../../ops/commands/doctor/collect/read-service.ts';
+import {
+  readNodeService,
+  viewNodeBasics,
+} from '../../../ops/commands/doctor/collect/read-service.ts';
 import { settingsInFile } from '../../../ops/commands/doctor/collect/settings.ts';
 import { toSections, transcribe } from '../../host/transcripts.ts';
 
@@ -54,8 +57,9 @@ test('the log has neither a secret that the node quotes, nor lines of its config
     `1.0 engram[5]: engram: Cannot read \`${'ab'.repeat(32)}\``,
     '1.0 engram[5]: 12:  # was hunter2',
   ];
-  expect(viewLog(readHost({ log }))).toEqual([
-    '1970-01-01T00:00:01.000Z engram: Cannot read `[masked]`',
+  const unit = ['LoadState=loaded', 'ActiveState=active', 'SubState=running'];
+  expect(viewNodeBasics(readHost({ unit, log }))?.log).toEqual([
+    { time: '1970-01-01T00:00:01.000Z', text: 'engram: Cannot read `[masked]`' },
   ]);
 });
 

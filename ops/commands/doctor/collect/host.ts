@@ -11,11 +11,12 @@ import {
   type HostBasics,
   notRunCode,
   readBasics,
+  type Service,
   type Topics,
   type Transcript,
 } from '../../../../host/index.ts';
 import { recordedService } from '../../../client/recorder.ts';
-import { type HostFacts, type LoginFailure, tooLate } from '../facts.ts';
+import { type LoginFailure, tooLate } from '../facts.ts';
 import type { LookOrder } from '../next-look.ts';
 import { type EarlierAnswers, type HostAnswers, selectKept } from './kept.ts';
 import { readInstallation } from './read-installation.ts';
@@ -45,7 +46,7 @@ export type Arrival = {
   /** What had come with the basics. */
   readonly transcript: Transcript;
   readonly basics: HostBasics;
-  readonly service: HostFacts['service'];
+  readonly service: Service;
   readonly installation: Installation | null;
 };
 

@@ -1,10 +1,10 @@
 // From what a node's host has printed to its facts. The functions are pure.
-import { readBasics, readVolume, type Transcript, viewLog } from '../../../../host/index.ts';
-import type { HostFacts, NodeFacts } from '../facts.ts';
+import { readBasics, readVolume, type Transcript } from '../../../../host/index.ts';
+import type { NodeFacts, NodeHost } from '../facts.ts';
 import { readData } from './read-data.ts';
 import { readConfiguration, readInstallation, readProgram } from './read-installation.ts';
 import { readNodeNetwork } from './read-network.ts';
-import { readNodeService } from './read-service.ts';
+import { viewNodeBasics } from './read-service.ts';
 import type { Peer } from './scripts.ts';
 
 /** All that the facts of a host are made of. */
@@ -30,13 +30,12 @@ export function findHostOutput(node: NodeFacts & WithOutput): HostOutput | undef
   return node[outputKey];
 }
 
-function readHostFacts({ transcript, peers, restarted }: HostOutput): HostFacts | null {
+function readHostFacts({ transcript, peers, restarted }: HostOutput): NodeHost | null {
   const { sections } = transcript;
   const host = readBasics(transcript);
   const { clock } = host;
-  const service = readNodeService(host);
-  if (!clock || !service) return null;
-  const known = { clock: clock.offset, service, log: viewLog(host) };
+  const known = viewNodeBasics(host);
+  if (clock === undefined || known === null) return null;
   const installation = readInstallation(host, sections);
   if (installation === null || !host.isRoot)
     return {

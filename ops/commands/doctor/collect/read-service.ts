@@ -1,5 +1,10 @@
 // From what systemd and its journal say to the facts of a node's service. The functions are pure.
-import { type HostBasics, type Service, viewService } from '../../../../host/index.ts';
+import {
+  type HostBasics,
+  type HostFacts,
+  type Service,
+  viewBasics,
+} from '../../../../host/index.ts';
 import { unit } from '../findings/traits.ts';
 
 // For example `{"level":"error","message":"node-failed","reason":"…"}`.
@@ -8,8 +13,12 @@ const failureEvent = /"message":"node-failed".*"reason":"((?:[^"\\]|\\.)*)"/;
 const plainError = /^(?:engram: |FATAL ERROR: |# (?=Fatal))(.+)|^(\w*Error\b.*)/;
 
 /** Null if the host does not even say whether the service is active. */
+export function viewNodeBasics(host: HostBasics): HostFacts | null {
+  return viewBasics(host, { unit, findError });
+}
+
 export function readNodeService(host: HostBasics): Service | null {
-  return viewService(host, { unit, findError });
+  return viewNodeBasics(host)?.service ?? null;
 }
 
 function findError(text: string): string | undefined {

@@ -1,8 +1,8 @@
 // A lead that is about the cluster, and not about one of its hosts.
-import { type Lead, maskLikelySecrets, quoteText } from '../../../../host/index.ts';
+import { type Lead, type LeadLabel, maskLikelySecrets, quoteText } from '../../../../host/index.ts';
 
 export function createLead(
-  label: string,
+  label: LeadLabel,
   object: string,
   text: string,
   strength: number,
