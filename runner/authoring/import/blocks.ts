@@ -36,7 +36,11 @@ export function leaveOut(block: Block, notes: ImportNote[]): Converted | undefin
   const { fence, language, content, line } = block;
   const hasMeaning = /(?:^|\s)(?:run|expect|by=\S+)(?:\s|$)/.test(block.info);
   if (!isShell(language)) return hasMeaning ? asExample(block, language) : undefined;
-  notes.push({ line, message: `scrut does not run this \`${language}\` block, so it is skipped` });
+  notes.push({
+    line,
+    message: `scrut does not run this \`${language}\` block, so it is skipped`,
+    unrun: 'step',
+  });
   const hasPrompt = content.find((text) => text.trim() !== '')?.startsWith('$ ') === true;
   const words = `${hasPrompt ? 'console' : 'bash'} skip="not run by scrut" ${unknownRisk}`;
   return { lines: [fence + words, ...content, fence], steps: 1 };
@@ -78,7 +82,7 @@ function fromShellBlock(block: Block, context: ProseContext): Converted {
   const { notes, captions } = context;
   const hasPrompts = isTranscript(content);
   if (!hasPrompts && isScript(content.join('\n'), info, captions)) {
-    notes.push({ line, message: savedScript.note, isSuggestion: true });
+    notes.push({ line, message: savedScript.note, isSuggestion: true, unrun: 'step' });
     const title = /\b(?:title|file|filename)=(?:"[^"]*"|[\w./~-]+)/.exec(info) ?? [];
     const words = ['bash', ...title, unknownRisk, savedScript.word].join(' ');
     return { lines: [fence + words, ...content, fence], steps: 1 };

@@ -118,5 +118,5 @@ function checked(file: string, page: ImportedPage & Conversion): Conversion {
 }
 
 function describeCopy(line: number, reason: string): ImportNote {
-  return { line, message: `copied but not converted. ${reason}` };
+  return { line, message: `copied but not converted. ${reason}`, unrun: 'page' };
 }

@@ -95,7 +95,7 @@ function writeCommand(shown: Shown, { info }: Block, context: ProseContext): Con
     (template === undefined ? undefined : restrainTemplate(script, template)) ??
     restrainRemote(script, risk === readOnlyRisk, isElsewhere);
   if (restraint !== undefined)
-    notes.push({ line: shown.line, message: restraint.note, isSuggestion: true });
+    notes.push({ line: shown.line, message: restraint.note, isSuggestion: true, unrun: 'step' });
   if (entersShell(script)) shells.open++;
   if (leavesShell(script) && shells.open > 0) shells.open--;
 

@@ -35,7 +35,8 @@ export function fromSql(block: Block, context: ProseContext): Converted {
           word: 'skip="has an unfilled template"',
           note: `\`${template}\` is an unfilled template, so this step does not run: write it as \`:'NAME'\`, and remove \`skip=\``,
         });
-  if (restraint !== undefined) notes.push({ line, message: restraint.note, isSuggestion: true });
+  if (restraint !== undefined)
+    notes.push({ line, message: restraint.note, isSuggestion: true, unrun: 'step' });
   const risk = statedRisk(info) ?? (isPlainQuery(code) ? readOnlyRisk : unknownRisk);
   const words = ['sql', risk, restraint?.word ?? []].flat().join(' ');
   const example = output.some((text) => text.trim() !== '')

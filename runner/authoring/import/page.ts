@@ -6,6 +6,8 @@ export interface ImportNote {
   readonly message: string;
   /** The page is right for its readers as it is, and the note only says how to test more of it. */
   readonly isSuggestion?: true;
+  /** What the note keeps from running: one step, or the whole page, which was only copied. */
+  readonly unrun?: 'step' | 'page';
 }
 
 export interface ImportedPage {

@@ -18,13 +18,13 @@ export function listNotes(notes: readonly PlacedNote[]): string {
 
 /** Prints the first note of each kind, with the number of the others. What does not run comes first. */
 export function summarizeNotes(notes: readonly PlacedNote[]): string {
-  const groups = Map.groupBy(notes, ({ message }) =>
-    message.replace(/(?<=^copied but not converted).*/, '').replaceAll(/`[^`]*`/g, ''),
+  const groups = Map.groupBy(notes, ({ message, unrun }) =>
+    unrun === 'page' ? unrun : message.replaceAll(/`[^`]*`/g, ''),
   );
-  const weigh = (kind: string) => Number(/not converted$|another host|skipped|template/.test(kind));
-  const kinds = [...groups]
-    .toSorted(([a, some], [b, others]) => weigh(b) - weigh(a) || others.length - some.length)
-    .map(([, own]) => own);
+  const weigh = ([first]: readonly PlacedNote[]) => Number(first?.unrun !== undefined);
+  const kinds = [...groups.values()].toSorted(
+    (some, others) => weigh(others) - weigh(some) || others.length - some.length,
+  );
   const shown = kinds.slice(0, mostKinds).map((own) => {
     const others = own.length > 1 ? `  and ${own.length - 1} more of this kind\n` : '';
     return listNotes(own.slice(0, 1)) + others;

@@ -56,7 +56,11 @@ test.for([
   const { text, notes } = fromMarkdown(block(language, content) + block('scrut', '$ true'), 'page');
   expect(text).toContain(`~~~${language} skip="not run by scrut" risk=unknown\n${content}\n`);
   expect(notes).toEqual([
-    { line: 1, message: `scrut does not run this \`${language}\` block, so it is skipped` },
+    {
+      line: 1,
+      message: `scrut does not run this \`${language}\` block, so it is skipped`,
+      unrun: 'step',
+    },
   ]);
 });
 
