@@ -27,8 +27,8 @@ export interface ParsedPage {
 }
 
 /**
- * Returns the front matter, and the lines from the step to the next one. It is the whole page for a step that reads
- * differently by itself, as in a list or a transcript.
+ * Returns the front matter, and the lines from the step, or from its item of a list, to the next step. It is the whole
+ * page for a step that reads differently by itself, as in a transcript.
  */
 export function cutExcerpt(
   { page, runbook }: ParsedPage,
@@ -37,17 +37,26 @@ export function cutExcerpt(
   tools: UpdateTools,
 ): Excerpt {
   const whole = { text: page.text, runbook, id: step.id, shift: 0 };
-  if (step.mergesStderr || step.span.column > 1) return whole;
+  if (step.mergesStderr) return whole;
   const findOffset = (line: number): number => page.lines[line - 1]?.from ?? page.text.length;
   const closing = page.lines.findIndex(({ text }, index) => index > 0 && text.trim() === '---');
   const head = page.text.slice(0, findOffset(closing + 2));
-  const from = findOffset(step.span.line);
+  const firstLine = findUnindented(page, step.span.line);
+  const from = findOffset(firstLine);
   const text = head + page.text.slice(from, next && findOffset(next.span.line));
   const parsed = tools.readPage(text);
-  const [own] = parsed ? listSteps(parsed) : [];
+  const ownLine = closing + 2 + step.span.line - firstLine;
+  const own = parsed && listSteps(parsed).find(({ span }) => span.line === ownLine);
   if (parsed === undefined || own === undefined) return whole;
   if (outlineExpectations(own) !== outlineExpectations(step)) return whole;
   return { text, runbook: parsed, id: own.id, shift: head.length - from };
+}
+
+/** Returns the number of the nearest line at or above `line` that begins at the margin, as an item of a list does. */
+function findUnindented({ lines }: PageText, line: number): number {
+  let found = line;
+  while (found > 1 && !/^\S/.test(lines[found - 1]?.text ?? '')) found -= 1;
+  return found;
 }
 
 /**

@@ -210,3 +210,12 @@ test('a page with many stale samples is parsed a few times, and not once for eac
   expect(updated.text).toBe(text.replaceAll('old', 'new'));
   expect(updated.parsedCharacters).toBeLessThan(10 * text.length);
 });
+
+test('so is a page whose steps stand in the items of a list', async () => {
+  const step = '   ```bash\n   echo new\n   ```\n\n   ```text expect\n   old\n   ```\n\n';
+  const item = `1. Two steps.\n\n${step.repeat(2)}`;
+  const text = `---\ntitle: A\nrunbook: true\n---\n\n## Steps\n\n${item.repeat(50)}`;
+  const updated = await updatePage(text, Array(100).fill('new\n'));
+  expect(updated.text).toBe(text.replaceAll('old', 'new'));
+  expect(updated.parsedCharacters).toBeLessThan(10 * text.length);
+});
