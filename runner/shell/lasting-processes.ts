@@ -16,7 +16,10 @@ export const sortMembers = [
   '    done < <(command ps -A -o pid= -o ppid= -o pgid= -o stat=); fi',
   '  for p in $(<"$__rb_d/lasting"); do is[p]=stays; done',
   '  for f in "$__rb_d"/job-*/pid; do for p in $(<"$f"); do is[p]=ends; done; done',
+  '  local jobs=("$__rb_d"/job-*)',
   '  for p in "${!up[@]}"; do',
+  // Reading an environment takes bash a millisecond, and its mark only counts while a job has a folder.
+  '    [[ -e $jobs ]] &&',
   `    while builtin read -r -d '' s; do [[ $s == ${backgroundMark}=job-* && -d $__rb_d/\${s#*=} ]] && is[p]=ends; done </proc/$p/environ`,
   '    s=; for ((f = p; f > 0; f = ${up[f]:-0})); do s+=${is[f]}; done',
   '    [[ $s == *stays* && $s != *ends* ]] || __rb_vs+=" $p"; [[ $s || $p == "$1" ]] || __rb_vn+=" $p"',

@@ -17,9 +17,9 @@ export interface ShellState {
 
 /** Milliseconds. Takes a few, but for a slow connection. */
 const limitMs = 10_000;
-/** Bash or the runner maintains these. */
+/** Bash maintains these. */
 const foreign =
-  /^(?:__rb_.*|S?RANDOM|SECONDS|EPOCH(?:SECONDS|REALTIME)|LINENO|PIPESTATUS|FUNCNAME|PWD|OLDPWD|DIRSTACK|GROUPS|HISTCMD|SHELLOPTS|COLUMNS|LINES)$/;
+  /^(?:S?RANDOM|SECONDS|EPOCH(?:SECONDS|REALTIME)|LINENO|PIPESTATUS|FUNCNAME|PWD|OLDPWD|DIRSTACK|GROUPS|HISTCMD|SHELLOPTS|COLUMNS|LINES)$/;
 const allNames = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz_']
   .map((first) => `"\${!${first}@}"`)
   .join(' ');
@@ -92,12 +92,13 @@ export async function runQuietly(code: string, session: Session): Promise<string
 function printText(mark: string): string {
   const fields = `builtin printf '${mark}%s'`;
   const script = [
-    'builtin set +eux; builtin trap - ERR DEBUG',
+    // `lastpipe` saves the process for the loop over the functions.
+    'builtin set +emux; builtin shopt -s lastpipe; builtin trap - ERR DEBUG',
     `${fields} "$PWD"`,
-    // `BASH_COMMAND` and `_` would contain the mark.
-    `for __rb_n in ${allNames}; do [[ $__rb_n != BASH* && $__rb_n != _ ]] || builtin continue; __rb_a="$__rb_n[*]"; ${fields} v "$__rb_n" "\${!__rb_a}" ''; builtin declare -p "$__rb_n"; done`,
-    `builtin declare -F | while IFS=' ' builtin read -r _ _ __rb_n; do ${fields} f "$__rb_n" '' ''; builtin declare -f "$__rb_n"; done`,
+    // `BASH_COMMAND` and `_` would contain the mark, and the runner's own names are long to print.
+    `for __rb_n in ${allNames}; do [[ $__rb_n != BASH* && $__rb_n != _ && $__rb_n != __rb_* ]] || builtin continue; __rb_a="$__rb_n[*]"; ${fields} v "$__rb_n" "\${!__rb_a}" ''; builtin declare -p "$__rb_n"; done`,
+    `builtin declare -F | while IFS=' ' builtin read -r _ _ __rb_n; do [[ $__rb_n != __rb_* ]] || builtin continue; ${fields} f "$__rb_n" '' ''; builtin declare -f "$__rb_n"; done`,
     `${fields} end ''`,
   ].join('; ');
-  return `builtin printf %s "$(${script})"; [[ $- == *e* ]] || ( builtin exit $__rb_r )`;
+  return `builtin printf %s "$(${script})"; [[ $- == *e* || $__rb_r == 0 ]] || ( builtin exit $__rb_r )`;
 }
