@@ -1,44 +1,29 @@
 // `runbook import`: converts files of similar tools and whole collections, and says what it could not carry over.
 
-import { existsSync, realpathSync, statSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
-import { globSync } from 'glob';
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import {
-  Collection,
-  cramFile,
-  markdownFile,
-  renameFiles,
-} from '../../../authoring/import/collection.ts';
-import {
-  type Conversion,
-  convert,
-  convertInCollection,
-  staysAsItIs,
-} from '../../../authoring/import/convert.ts';
-import { convertImage } from '../../../authoring/import/images.ts';
+  type Imported,
+  importFile,
+  importFolder,
+  listLeftOut,
+  read,
+  refuseToOverwrite,
+  statOf,
+  write,
+} from '../../../authoring/import/files.ts';
 import { UserError } from '../../../errors.ts';
 import { readAlertRules } from '../../../project/alerts/alert-rules.ts';
-import type { AlertRule } from '../../../project/alerts/rule-file.ts';
 import { loadConfig } from '../../../project/config/config.ts';
 import { imageFile } from '../../../project/site/images.ts';
 import { count } from '../../../results/report/format-time.ts';
 import { safeLine } from '../../../results/report/safe-lines.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import type { Io } from '../../../system/io.ts';
-import { readInput } from '../../../system/read-input.ts';
-import { createFolder, giveToCaller } from '../../../system/sudo-owner.ts';
 import { listNotes, mostNotes, type PlacedNote, summarizeNotes } from './notes.ts';
 
 export interface ImportOptions {
   readonly to?: string;
-}
-
-interface Imported extends Conversion {
-  readonly file: string;
-  /** Below the folder of `--to`. */
-  readonly name: string;
-  /** What is written in the place of a file that is no page. */
-  readonly bytes?: Buffer;
 }
 
 export async function importCommand(
@@ -54,18 +39,10 @@ export async function importCommand(
     );
   const { config, folder } = await loadConfig(undefined, io.cwd);
   const rules = readAlertRules(config.alerts, folder);
-  const all = paths.flatMap((file): readonly Imported[] =>
-    folders.includes(file)
-      ? importFolder(file, to ?? '.', rules, io.cwd)
-      : [
-          {
-            file,
-            name: basename(file)
-              .replace(markdownFile, '.md')
-              .replace(/\.[^.]*$/, '.md'),
-            ...convert(file, read(file, io.cwd), { rules }),
-          },
-        ],
+  const all = paths.flatMap((path) =>
+    folders.includes(path)
+      ? importFolder(path, to ?? '.', rules, io.cwd)
+      : importFile(path, rules, io.cwd),
   );
   const hidden = folders.flatMap((each) => listLeftOut(each, io.cwd));
   if (to === undefined) await printPages(all, io);
@@ -118,64 +95,6 @@ function collectNotes(all: readonly Imported[]): readonly PlacedNote[] {
 /** Up to this many files are named one by one. */
 const mostFiles = 5;
 
-/** With its images and other files, so that links keep working. */
-function importFolder(
-  folder: string,
-  to: string,
-  rules: readonly AlertRule[],
-  cwd: string,
-): readonly Imported[] {
-  // The pattern would not enter a folder that is a symbolic link.
-  const root = realpathSync(resolve(cwd, folder));
-  const names = globSync('**', { cwd: root, ignore: '**/node_modules/**' })
-    .filter((name) => statOf(resolve(cwd, folder, name))?.isFile())
-    .sort();
-  if (names.length === 0) throw new UserError(`\`${folder}\` has no files`);
-  const renamed = renameFiles(names, (name) => existsSync(resolve(cwd, to, name)));
-  for (const [name, other] of renamed)
-    if (name !== other && staysAsItIs(name, read(join(folder, name), cwd))) renamed.set(name, name);
-  const images = new Map(
-    names
-      .filter((name) => imageFile.test(name))
-      .map((name) => [name, convertImage(read(join(folder, name), cwd))]),
-  );
-  // A page that showed such an image would stop the build of the site.
-  const usable = [...renamed].filter(([name]) => images.get(name)?.isBroken !== true);
-  const collection = new Collection(resolve(cwd, folder), new Map(usable));
-  return [...renamed].map(([name, other]) => {
-    const file = join(folder, name);
-    const image = images.get(name);
-    if (image !== undefined) return { ...image, steps: 0, file, name };
-    const page = convertInCollection(file, read(file, cwd), { rules, place: { collection, name } });
-    const isUnpublished = page.text !== undefined && other.endsWith('.erb');
-    const message =
-      'its new name is taken, so no site publishes it: give it a name that ends in `.md`';
-    return {
-      ...page,
-      notes: isUnpublished ? [{ line: 1, message }, ...page.notes] : page.notes,
-      file,
-      name: page.text === undefined ? other : other.replace(cramFile, '.md'),
-    };
-  });
-}
-
-/** Returns the hidden files and folders, those of packages, and links that lead to no file. */
-function listLeftOut(folder: string, cwd: string): readonly string[] {
-  const isSkipped = ({ name }: { name: string }) => name.startsWith('.') || name === 'node_modules';
-  const root = realpathSync(resolve(cwd, folder));
-  return globSync('**/*', {
-    cwd: root,
-    dot: true,
-    withFileTypes: true,
-    ignore: { childrenIgnored: (path) => path.relative() !== '' && isSkipped(path) },
-  })
-    .filter(
-      (path) => isSkipped(path) || (path.isSymbolicLink() && !statOf(path.fullpath())?.isFile()),
-    )
-    .map((path) => join(folder, path.relative()))
-    .sort();
-}
-
 /** Returns the path of the file, which no site publishes. That of an earlier import stays. */
 function writeList(notes: readonly PlacedNote[], name: string, to: string, cwd: string): string {
   let path = join(to, `${name}.txt`);
@@ -215,42 +134,4 @@ function describeNextSteps(all: readonly Imported[], to: string): string {
     ? 'next: runbook explain existing-runbooks  says how to adopt a page\n'
     : '';
   return `\nnext: runbook check ${to}\n${advice}`;
-}
-
-/** Before anything is written: a page may have been edited since the last import. */
-function refuseToOverwrite(all: readonly Imported[], to: string, cwd: string): void {
-  for (const [path, [first, second]] of Map.groupBy(all, ({ name }) => join(to, name))) {
-    if (existsSync(resolve(cwd, path)))
-      throw new UserError(
-        `\`${path}\` already exists`,
-        'an import never overwrites a file: move it away, or choose another folder for `--to`',
-      );
-    if (second !== undefined)
-      throw new UserError(
-        `\`${first?.file}\` and \`${second.file}\` would both become \`${path}\``,
-        'to keep the folders, import the folder that contains both',
-      );
-  }
-}
-
-function statOf(path: string) {
-  return existsSync(path) ? statSync(path) : undefined;
-}
-
-function read(file: string, cwd: string): Buffer {
-  try {
-    return readInput(file, cwd);
-  } catch (error) {
-    throw new UserError(`\`${file}\` could not be read (${(error as NodeJS.ErrnoException).code})`);
-  }
-}
-
-function write(path: string, content: string | Buffer, cwd: string): void {
-  try {
-    createFolder(dirname(resolve(cwd, path)));
-    writeFileSync(resolve(cwd, path), content, { flag: 'wx' });
-    giveToCaller(resolve(cwd, path));
-  } catch (error) {
-    throw new UserError(`Cannot write \`${path}\` (${(error as NodeJS.ErrnoException).code})`);
-  }
 }
