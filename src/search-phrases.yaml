@@ -270,6 +270,9 @@
   behind master; slow propagation; users see stale data; replication stalled; create missing copies; repl lag; apply
   delay; out-of-date copy; just saved but not visible; secondary is way behind the leader; wrote something and can't see
   it yet; replicas take ages to get new writes; lag keeps growing; getting old values back
+/operations/distributed-troubleshooting/nobody-answers/: >-
+  other team is not responding; owner unreachable; no one picks up; may I stop their job; pause a foreign service;
+  somebody made the nodes read-only
 /operations/distributed-troubleshooting/unknown-cause/: >-
   tried everything; runbook didn't work; still broken after the fix; doctor finds nothing; nothing matches; out of
   ideas; mystery failure; did someone touch the hosts; recent changes; broke after an Ansible run; Puppet changed

@@ -52,7 +52,7 @@ export function sidebar(root: string) {
   const incident = [
     { label: 'Alert index', link: '/alerts/' },
     ...take('decision-trees availability-slo-breach unknown-cause take-back-a-change'),
-    ...take('doctor index-of-issues escalation'),
+    ...take('nobody-answers doctor index-of-issues escalation'),
   ];
   const runbooks = [
     { label: 'All runbooks', link: '/operations/' },

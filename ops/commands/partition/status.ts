@@ -13,7 +13,11 @@ export async function partitionStatus(options: ConnectOptions): Promise<number> 
       typeof status === 'string' ? { id: node, error: status } : { id: node, ...status },
     );
     printJson({ ...found, nodes });
-  } else print([tableOf(views), sentenceOf(found, views)].join('\n'));
+  } else {
+    // The names are joined as `partition unfreeze` takes them.
+    const frozen = found.forced.length > 0 ? [`Frozen: ${found.forced.join(',')}`] : [];
+    print([tableOf(views), ...frozen, sentenceOf(found, views)].join('\n'));
+  }
   return found.verdict === 'connected' ? 0 : 1;
 }
 
