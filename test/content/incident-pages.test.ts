@@ -96,7 +96,7 @@ test('a Stop links to text for the reader', () => {
   const anchors = tables
     .flatMap(({ rows }) => rows)
     .flatMap(({ action, link }) => (action === 'stop' && link ? [link.anchor] : []));
-  expect([...new Set(anchors)].sort()).toEqual(['what-this-means', 'when-to-use']);
+  expect([...new Set(anchors)].sort()).toEqual(['what-this-means']);
 });
 
 const deadlines: Record<string, string> = {
