@@ -81,7 +81,7 @@ export {
   prepareRuns,
 } from './project/runs/prepare-runs.ts';
 export { limitToStep } from './project/runs/step-limit.ts';
-export { findOriginal, readLayout } from './project/site/layout.ts';
+export { findOriginal, isCopy, readLayout } from './project/site/layout.ts';
 export { SiteLinks } from './project/site/site-links.ts';
 export { SiteMap } from './project/site/site-map.ts';
 export { sitePackages, testedVersions } from './project/site/site-packages.ts';

@@ -10,6 +10,7 @@ import { englishLabels } from './labels/catalog.ts';
 import { chooseLanguages, readLocales } from './locales.ts';
 import { addRemarkPlugins } from './markdown/remark-plugins.ts';
 import { parseOptions, type RunbooksOptions } from './options.ts';
+import { adviseLinksValidator, findOtherPlugins } from './other-plugins.ts';
 import { ownFile } from './own-file.ts';
 import { readProject } from './project.ts';
 import { starlightConfig } from './starlight-config.ts';
@@ -53,12 +54,16 @@ export function runbooks(userOptions: RunbooksOptions = {}): StarlightPlugin {
           logger.warn(
             'This clone is shallow, so pages lose their dates, and renamed pages their old addresses. Run `git fetch --unshallow`, or check out with `fetch-depth: 0`.',
           );
+        const others = findOtherPlugins(config.plugins);
+        if (setup.command === 'build' && others.hasLinksValidator)
+          logger.info(adviseLinksValidator(project));
         await addRemarkPlugins(astroConfig.markdown, project, options);
-        setup.updateConfig(starlightConfig(config, project.folder, warn, options));
+        setup.updateConfig(starlightConfig(config, project.folder, options));
         setup.addRouteMiddleware({ entrypoint: ownFile('middleware.ts') });
         setup.addIntegration(
           runbooksIntegration(options, {
             ...project,
+            ...others,
             // A site in several languages has a title for each.
             title:
               typeof config.title === 'string'

@@ -9,6 +9,7 @@ import { finishSite } from './postbuild/finish.ts';
 import { reloadOnChanges, showMistakes } from './vite/dev-server.ts';
 import { ResultsReader } from './vite/results-reader.ts';
 import { type Site, virtualModules } from './vite/virtual-modules.ts';
+import { wrapComponents } from './vite/wrap-components.ts';
 
 /** Files in routes/, named as for Astro's router, that have no address of their own to move. */
 const routes = ['[...moved].astro', '[...slug].md.ts', '_runbooks/library.json.ts'];
@@ -25,10 +26,14 @@ const movable: Readonly<Record<PluginRoute, string>> = {
   '/status/': 'status.astro',
 };
 
-function placeRoutes({ layout }: Site): readonly { pattern: string; entrypoint: string }[] {
+function placeRoutes({
+  layout,
+  hasLlmsTxt,
+}: Site): readonly { pattern: string; entrypoint: string }[] {
   return Object.entries(movable).flatMap(([route, file]) => {
     const parameter = /\[.*(?=\.\w+$)/.exec(file)?.[0] ?? '';
     const path = (findRoute(layout, route as PluginRoute) + parameter).replace(/\/$/, '');
+    if (path === '/llms.txt' && hasLlmsTxt) return [];
     const locales = new Set(['', ...(file.endsWith('.astro') ? layout.locales : [])]);
     return [...locales].map((locale) => ({
       pattern: addLocale(locale, path),
@@ -57,7 +62,7 @@ export function runbooksIntegration(options: Options, site: Site): AstroIntegrat
         updateConfig({
           vite: {
             build: { chunkSizeWarningLimit: 1500 },
-            plugins: [virtualModules(options, site, results)],
+            plugins: [virtualModules(options, site, results), wrapComponents(options)],
           },
         });
       },

@@ -10,10 +10,11 @@ import {
   rulePatterns,
   type SiteLayout,
 } from '../runner/index.ts';
+import type { AddressStyle } from './address.ts';
 import type { Locales } from './locales.ts';
 
 /** Folders are absolute. */
-export interface Project {
+export interface Project extends AddressStyle {
   readonly root: string;
   /** Astro's `srcDir`. */
   readonly srcFolder: string;
@@ -28,8 +29,6 @@ export interface Project {
   readonly hasExamples: boolean;
   /** After how many days a runbook is due for a review. Undefined: never. */
   readonly reviewIntervalDays: number | undefined;
-  /** Astro's `base` without the last slash: empty at the root of a host. */
-  readonly base: string;
   readonly locales: Locales;
   /** With the base and the locales that the site really has. */
   readonly layout: SiteLayout;
@@ -38,7 +37,7 @@ export interface Project {
 }
 
 export async function readProject(
-  astro: Pick<AstroConfig, 'root' | 'srcDir' | 'base'>,
+  astro: Pick<AstroConfig, 'root' | 'srcDir' | 'base' | 'build' | 'trailingSlash'>,
   locales: Locales,
 ): Promise<Project> {
   const root = resolve(fileURLToPath(astro.root));
@@ -54,6 +53,7 @@ export async function readProject(
     : join(srcFolder, 'content/docs');
   const base = astro.base.replace(/\/$/, '');
   const configured = readLayout(config, configFolder);
+  const isFileFormat = astro.build.format === 'file';
   return {
     configured,
     layout: {
@@ -64,6 +64,7 @@ export async function readProject(
       root,
       folder,
       base,
+      isFileFormat,
       locales: locales.map((locale) => locale.folder),
     },
     root,
@@ -77,5 +78,7 @@ export async function readProject(
     hasExamples: config.site?.examples === true,
     reviewIntervalDays: config.reviewIntervalDays,
     base,
+    isFileFormat,
+    trailingSlash: astro.trailingSlash,
   };
 }

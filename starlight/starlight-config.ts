@@ -1,4 +1,4 @@
-// What the plugin changes in Starlight's configuration. The site's own components and styles take precedence.
+// What the plugin changes in Starlight's configuration. The site's own styles take precedence.
 
 import type { StarlightUserConfig } from '@astrojs/starlight/types';
 import { ecRunbooks } from './markdown/ec-runbooks.ts';
@@ -16,29 +16,12 @@ const idleWithDeadline = `{
 export function starlightConfig(
   config: StarlightUserConfig,
   folder: string,
-  warn: (message: string) => void,
   { everyPage, search, offline }: Pick<Options, 'everyPage' | 'search' | 'offline'>,
-): Required<
-  Pick<StarlightUserConfig, 'components' | 'customCss' | 'head' | 'markdown' | 'expressiveCode'>
-> {
+): Required<Pick<StarlightUserConfig, 'customCss' | 'head' | 'markdown' | 'expressiveCode'>> {
   const changesSearch = everyPage || search !== undefined;
-  const overrides = [
-    ...(offline ? ['Banner' as const] : []),
-    'MarkdownContent',
-    'PageTitle',
-    ...(changesSearch ? ['Search' as const] : []),
-  ] as const;
   // Otherwise the middleware links the styles from the plugin's own pages.
   const styles = [...(changesSearch || offline ? ['shared'] : []), ...(everyPage ? ['index'] : [])];
-  const components = { ...config.components };
-  for (const name of overrides) {
-    const file = ownFile(`components/${name}.astro`);
-    if (components[name] === undefined) components[name] = file;
-    else
-      warn(`The site overrides \`${name}\`. Render \`${file}\` in it to keep the plugin's part.`);
-  }
   return {
-    components,
     customCss: [
       ...styles.map((name) => ownFile(`styles/${name}.css`)),
       ...(config.customCss ?? []),
@@ -62,8 +45,7 @@ function codeBlocks(given: StarlightUserConfig['expressiveCode'], everyPage: boo
   const shiki = typeof own.shiki === 'object' ? own.shiki : {};
   return {
     ...own,
-    // `ecRunbooks` replaces the tabs of other pages.
-    tabWidth: 0,
+    ...(everyPage && { tabWidth: 0 }),
     // Words of the format that no grammar is called by. Python's comments and strings suit the query languages.
     shiki: {
       ...shiki,
@@ -77,9 +59,6 @@ function codeBlocks(given: StarlightUserConfig['expressiveCode'], everyPage: boo
         ...shiki.langAlias,
       },
     },
-    plugins: [
-      ...(own.plugins ?? []),
-      ...ecRunbooks(ecSteps(), { everyPage, tabWidth: own.tabWidth ?? 2 }),
-    ],
+    plugins: [...(own.plugins ?? []), ...ecRunbooks(ecSteps(), everyPage)],
   };
 }

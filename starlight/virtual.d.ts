@@ -17,3 +17,15 @@ declare module 'virtual:runbooks/styles' {
   /** Its URL. Undefined if all pages have the plugin's styles. */
   export const stylesheet: string | undefined;
 }
+
+// vite/wrap-components.ts leads these to the components of the site.
+declare module 'virtual:runbooks/inner/*' {
+  const Inner: (props: Record<string, unknown>) => unknown;
+  export default Inner;
+}
+
+// Starlight's configuration, as it is after all plugins.
+declare module 'virtual:starlight/user-config' {
+  const config: import('@astrojs/starlight/types').StarlightConfig;
+  export default config;
+}

@@ -24,6 +24,8 @@ export interface SiteLayout {
   readonly base: string;
   /** Whether writers put the base into links, so that a path without it may be another application's. */
   readonly linksHaveBase: boolean;
+  /** Whether the address of a page may end in `.html`. Absent: no. */
+  readonly isFileFormat?: boolean;
   /** The folder of each language, that of the originals first. Empty for the root locale. */
   readonly locales: readonly string[];
   /** `site.routes` of the config. */

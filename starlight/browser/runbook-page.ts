@@ -57,6 +57,14 @@ export function startRunbookPage(root: HTMLElement): RunbookPage {
   return page;
 }
 
+/**
+ * Has the browser load the next page as a whole, also on a site with Astro's `ClientRouter`. An incident keeps its state
+ * in the history and listens to the window, and a script is not run again for a page that the router swaps in.
+ */
+export function leaveClientRouter(): void {
+  document.querySelector('[name="astro-view-transitions-enabled"]')?.remove();
+}
+
 export function loadIncident(page: RunbookPage): void {
   const load = async (): Promise<void> => {
     try {

@@ -30,8 +30,11 @@ registerRoute(
 
 /** A page gets the attribute that shows its banner. */
 async function savedCopy(path: string): Promise<Response | undefined> {
-  // The links of alerts have no slash at their end.
-  const copy = (await matchPrecache(path)) ?? (await matchPrecache(`${path}/`));
+  // The links of alerts have no slash at their end, and a host may add `.html`.
+  const copy =
+    (await matchPrecache(path)) ??
+    (await matchPrecache(`${path}/`)) ??
+    (await matchPrecache(path.replace(/\/?$/, '.html')));
   if (!copy?.headers.get('content-type')?.includes('text/html')) return copy;
   return new Response((await copy.text()).replace('<html', '<html data-saved-copy'), copy);
 }

@@ -1,4 +1,5 @@
 // What the browser keeps. One that refuses, such as in a private window, forgets it at the next reload.
+import { toPagePath } from '../address.ts';
 
 export function read(key: string): string | null {
   return attempt(() => localStorage.getItem(key)) ?? null;
@@ -16,7 +17,8 @@ export function takeFiredAlert(): string | undefined {
   attempt(() => {
     const { path, alert } = JSON.parse(sessionStorage.getItem(key) ?? '{}');
     sessionStorage.removeItem(key);
-    if (path === location.pathname) history.replaceState({ ...history.state, alert }, '');
+    if (toPagePath(path) === toPagePath(location.pathname))
+      history.replaceState({ ...history.state, alert }, '');
   });
   return history.state?.alert;
 }

@@ -2,15 +2,16 @@
 
 import { settings } from 'virtual:runbooks/settings';
 import { addLocale, findRoute, type PluginRoute } from '../../runner/index.ts';
+import { formatLink } from '../address.ts';
 
-/** Of one of the plugin's own routes, wherever the site has put it. `locale`: its folder. */
-export function routeUrl(route: PluginRoute, locale = ''): string {
-  return withBase(addLocale(locale, findRoute(settings.layout, route)));
+/** Of one of the plugin's own routes, wherever the site has put it. `locale` is its folder, and `rest` a path below it. */
+export function routeUrl(route: PluginRoute, locale = '', rest = ''): string {
+  return withBase(addLocale(locale, findRoute(settings.layout, route)) + rest);
 }
 
-/** For a path from the site's root. Any other URL stays as it is. */
+/** For a path from the site's root, which is that of a page if it ends with a slash. Any other URL stays as it is. */
 export function withBase(url: string): string {
-  return /^\/(?!\/)/.test(url) ? settings.base + url : url;
+  return formatLink(settings, url);
 }
 
 export function pageUrl(pageId: string): string {

@@ -3,7 +3,7 @@
 import { type CollectionEntry, getCollection } from 'astro:content';
 import { join } from 'node:path';
 import { settings } from 'virtual:runbooks/settings';
-import { addLocale, findOriginal, nameKey, pageName, splitLocale } from '../../runner/index.ts';
+import { addLocale, isCopy, nameKey, pageName, splitLocale } from '../../runner/index.ts';
 import type { IndexedPage } from './alert-index.ts';
 import { siteData } from './site-data.ts';
 
@@ -33,7 +33,7 @@ export async function runbookPages(locale = settings.locales[0]): Promise<readon
         filePath,
         data: { runbook: facts },
       } = original;
-      if (!facts || !filePath || findOriginal(layout, join(root, filePath))) return [];
+      if (!facts || !filePath || isCopy(layout, join(root, filePath))) return [];
       const [own, rest] = splitLocale(layout.locales, `/${original.id}`);
       const id = own === layout.locales[0] ? addLocale(locale.folder, rest).slice(1) : original.id;
       const page = pages.find((each) => each.id === id) ?? original;
@@ -59,7 +59,7 @@ export async function listAlertPages(
   );
   const plain = (await listPages()).filter(
     ({ data, filePath }) =>
-      !data.runbook && filePath && !findOriginal(settings.layout, join(settings.root, filePath)),
+      !data.runbook && filePath && !isCopy(settings.layout, join(settings.root, filePath)),
   );
   const byName = Map.groupBy(plain, ({ filePath = '' }) => nameKey(pageName(filePath)));
   const alerts = new Map(siteData.rules.map(({ name }) => [nameKey(name), name]));

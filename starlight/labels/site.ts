@@ -88,7 +88,7 @@ export const siteLabels = {
   'status.neverReviewed': 'Never',
   'status.badges': 'Badges',
   'status.badgesHelp':
-    'Show the result of a runbook on another page: `{{folder}}`, the path of the runbook, and `.svg`, such as `{{example}}`.',
+    'To show the result of a runbook on another page, use its picture, such as `{{example}}`.',
   'status.screens': 'What the first command shows',
   'status.screensHelp':
     'In an incident, the first 25 lines of a page’s first command should show the cause, and nothing in its output should mislead you. This is how it did in the tests.',

@@ -1,6 +1,7 @@
 // Has Expressive Code show and copy the blocks of runbooks exactly as they run. Other pages keep the site's settings.
 import type { ExpressiveCodeBlock, ExpressiveCodePlugin } from '@expressive-code/core';
 import { select } from '@expressive-code/core/hast';
+import { restoreTabs } from './code-tabs.ts';
 import { isRunbookFile } from './is-runbook.ts';
 
 type Context = { readonly codeBlock: ExpressiveCodeBlock };
@@ -12,6 +13,7 @@ const literalCode: ExpressiveCodePlugin = {
     preprocessMetadata: ({ codeBlock }) => {
       (codeBlock.props as { title?: string }).title ??= '';
     },
+    preprocessCode: ({ codeBlock }) => restoreTabs(codeBlock),
     // Comment lines inside a here-document are part of the file that it writes. Line breaks are encoded as U+007F.
     postprocessRenderedBlock: ({ codeBlock, renderData }) => {
       const button = select('.copy button', renderData.blockAst);
@@ -22,26 +24,11 @@ const literalCode: ExpressiveCodePlugin = {
 
 export function ecRunbooks(
   steps: ExpressiveCodePlugin,
-  { everyPage, tabWidth }: { readonly everyPage: boolean; readonly tabWidth: number },
+  everyPage: boolean,
 ): readonly ExpressiveCodePlugin[] {
   const isOwn = ({ codeBlock }: Context): boolean =>
     everyPage || isRunbookFile(codeBlock.parentDocument?.sourceFilePath);
-  // In runbooks, here-documents with `<<-` and tab-separated output depend on tabs.
-  const spaces: ExpressiveCodePlugin = {
-    name: 'Tabs as spaces',
-    hooks: {
-      preprocessCode: ({ codeBlock }) => {
-        for (const line of codeBlock.getLines())
-          for (const { index } of [...line.text.matchAll(/\t/g)].reverse())
-            line.editText(index, index + 1, ' '.repeat(tabWidth));
-      },
-    },
-  };
-  return [
-    limitPlugin(literalCode, isOwn),
-    limitPlugin(steps, isOwn),
-    limitPlugin(spaces, (context) => tabWidth > 0 && !isOwn(context)),
-  ];
+  return [limitPlugin(literalCode, isOwn), limitPlugin(steps, isOwn)];
 }
 
 /** The hooks are inherited, because Starlight's `<Code>` refuses a configuration in which it can see functions. */

@@ -3,15 +3,17 @@
 import type { AstroConfig } from 'astro';
 import { AstroError } from 'astro/errors';
 import type { Root } from 'mdast';
-import type { Processor } from 'unified';
 import type { VFile } from 'vfile';
+import { formatLink } from '../address.ts';
 import type { Options } from '../options.ts';
 import type { Project } from '../project.ts';
+import { saveTabs } from './code-tabs.ts';
 import { drawings } from './drawings.ts';
 import { markWording } from './file-wording.ts';
 import { folds } from './folds.ts';
 import { convertCallouts } from './github-callouts.ts';
 import { isRunbookFile } from './is-runbook.ts';
+import { keepPunctuation } from './punctuation.ts';
 import { remarkSteps } from './remark-steps.ts';
 import { siteLinks } from './site-links.ts';
 import { tabs } from './tabs.ts';
@@ -45,32 +47,26 @@ export async function addRemarkPlugins(
     );
   }
   const { features } = given.options as { features?: { smartPunctuation?: unknown } };
-  const isSmart = !everyPage && (features?.smartPunctuation ?? markdown.smartypants) !== false;
-  const processor = isUnifiedProcessor(given)
-    ? given
-    : unified({ smartypants: isSmart && { dashes: 'oldschool', backticks: false } });
-  if (processor !== given && isSmart) processor.options.remarkPlugins.push(restorePunctuation);
+  const smartPunctuation = features?.smartPunctuation ?? markdown.smartypants !== false;
+  const processor = isUnifiedProcessor(given) ? given : unified({ smartypants: false });
+  if (processor !== given && smartPunctuation && !everyPage)
+    processor.options.remarkPlugins.push(await keepPunctuation({ ...features, smartPunctuation }));
+  const { isFileFormat, trailingSlash } = project;
   const steps = {
     clients: project.clients,
-    escalation: escalation?.replace(/^\/(?!\/)/, `${project.base}/`),
+    escalation: escalation && formatLink(project, escalation),
   };
   processor.options.remarkPlugins.push(
     [markWording, project],
-    [siteLinks, { ...project.layout, everyPage }],
+    [siteLinks, { ...project.layout, isFileFormat, trailingSlash, everyPage }],
     everyPage ? [remarkSteps, steps] : limitToRunbooks(remarkSteps(steps)),
     everyPage ? () => convertCallouts : limitToRunbooks(convertCallouts),
     [drawings, drawingsFolder],
     tabs,
     folds,
+    limitToRunbooks(saveTabs),
   );
   markdown.processor = processor;
-}
-
-/** Typography would turn `--force` in a sentence into a dash. Astro applies it before any plugin, so runbooks are parsed again. */
-function restorePunctuation(this: Processor) {
-  return (tree: Root, file: VFile): void => {
-    if (isRunbookFile(file.path)) tree.children = (this.parse(file) as Root).children;
-  };
 }
 
 function limitToRunbooks(transform: (tree: Root, file: VFile) => void) {

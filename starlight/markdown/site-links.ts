@@ -15,9 +15,10 @@ import {
   SiteMap,
   splitLocale,
 } from '../../runner/index.ts';
+import { type AddressStyle, formatAddress, formatLink } from '../address.ts';
 import { isRunbookFile } from './is-runbook.ts';
 
-type Site = SiteLayout & { readonly everyPage: boolean };
+type Site = SiteLayout & AddressStyle & { readonly everyPage: boolean };
 
 export function siteLinks(site: Site) {
   return (tree: Root, { path: file }: VFile): void => {
@@ -41,7 +42,8 @@ function createRewriter(site: Site, file: string) {
     const isOutside = /^\/(?!\/)/.test(url) && removeBase(base, cutPath(url)) === undefined;
     if (!isOutside || (linksHaveBase && !isOwn)) return url;
     map ??= new SiteMap(site);
-    return map.claims(decode(cutPath(url))) ? base + url : url;
+    if (!map.claims(decode(cutPath(url)))) return url;
+    return isOwn ? formatLink(site, url) : base + url;
   };
   const rewrite = (url: string): string => {
     const link = decode(cutPath(url));
@@ -54,11 +56,10 @@ function createRewriter(site: Site, file: string) {
     );
     const [own, rest] = splitLocale(locales, locate(page));
     // Starlight shows an untranslated page in every language.
-    const address =
-      base + addLocale(own === locales[0] && locales.includes(locale) ? locale : own, rest);
+    const path = addLocale(own === locales[0] && locales.includes(locale) ? locale : own, rest);
     const isFinal =
-      written === address || (linksHaveBase && link.startsWith('/') && !/\.mdx?$/.test(link));
-    return !isOwn && isFinal ? url : address + url.slice(cutPath(url).length);
+      written === base + path || (linksHaveBase && link.startsWith('/') && !/\.mdx?$/.test(link));
+    return !isOwn && isFinal ? url : formatAddress(site, path) + url.slice(cutPath(url).length);
   };
   return { addBase, rewrite };
 }

@@ -3,6 +3,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { select, selectAll } from 'hast-util-select';
+import { toPagePath } from '../address.ts';
 import { useHtmlLabels } from '../labels/html.ts';
 import { siteLabels } from '../labels/site.ts';
 import { type Wording, wordingMeta } from '../labels/translate.ts';
@@ -11,7 +12,7 @@ import { buildIndex, type SearchedPage, type SearchSettings } from '../search/ra
 import { escapeHtml } from '../text/html.ts';
 import { elementsOf, parseHtml, toHtml } from './html.ts';
 import { scriptText } from './script.ts';
-import { filesOf } from './site-files.ts';
+import { filesOf, findPageFile } from './site-files.ts';
 
 export const oneFileName = 'runbooks.html';
 
@@ -39,7 +40,7 @@ export async function writeOneFile(
   const inside = new Set(runbooks.map(({ url }) => url));
   const articles = await Promise.all(
     runbooks.map(async ({ url }) => {
-      const html = await readFile(join(site, url, 'index.html'), 'utf8');
+      const html = await readFile(join(site, findPageFile(site, url) ?? url), 'utf8');
       return `<article id="${nameOf(url)}">${ownPart(html, url, inside, base)}</article>`;
     }),
   );
@@ -92,7 +93,9 @@ function ownPart(html: string, url: string, inside: ReadonlySet<string>, base: s
     if (typeof properties['href'] !== 'string') continue;
     // A query cannot reach a page within the file.
     const [path, anchor] = properties['href'].replace(/\?[^#]*/, '').split('#');
-    const target = path?.startsWith('.') ? join(url, path) : path?.slice(base.length) || url;
+    const target = toPagePath(
+      path?.startsWith('.') ? join(url, path) : path?.slice(base.length) || url,
+    );
     if (inside.has(target))
       properties['href'] = `#${nameOf(target)}${anchor === undefined ? '' : `--${anchor}`}`;
   }

@@ -3,6 +3,7 @@ import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promise
 import { dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { close, createIndex } from 'pagefind';
+import { toPagePath } from '../address.ts';
 import type { Options } from '../options.ts';
 import { indexMessages } from '../search/messages.ts';
 import { addPhrases } from '../search/phrases.ts';
@@ -75,7 +76,7 @@ export async function readPages(folder: string): Promise<readonly SearchedPage[]
       ) as Fragment;
       return {
         id: name.replace(/\.[^.]*$/, ''),
-        url,
+        url: toPagePath(url),
         title: meta['title'] ?? '',
         description: meta['description'] ?? '',
         keywords: meta['keywords'] ?? '',

@@ -4,10 +4,12 @@ import { createHash } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { selectAll } from 'hast-util-select';
+import { toPagePath } from '../address.ts';
 import type { Options } from '../options.ts';
 import { parseHtml } from './html.ts';
+import { oneFileName } from './one-file.ts';
 import { scriptText } from './script.ts';
-import { filesOf } from './site-files.ts';
+import { filesOf, findPageFile } from './site-files.ts';
 
 const needed = [
   '_astro/*',
@@ -48,13 +50,14 @@ async function listLinkedPages(
   files: readonly string[],
 ): Promise<readonly string[]> {
   const linked = new Set<string>();
-  for (const file of files.filter((each) => each.endsWith('index.html'))) {
+  for (const file of files.filter((each) => each.endsWith('.html') && each !== oneFileName)) {
     const html = await readFile(join(site, file), 'utf8');
     if (!html.includes('class="page-tests')) continue;
     for (const { properties } of selectAll('main a[href^="/"]', parseHtml(html))) {
       const path = String(properties['href']).replace(/[?#].*/, '');
-      if (path.startsWith(`${base}/`))
-        linked.add(join('.', decodeURI(path.slice(base.length)), 'index.html'));
+      if (!path.startsWith(`${base}/`)) continue;
+      const page = findPageFile(site, toPagePath(decodeURI(path.slice(base.length))));
+      if (page !== undefined) linked.add(page);
     }
   }
   return [...linked];

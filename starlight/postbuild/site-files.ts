@@ -1,4 +1,5 @@
 // Lists and rewrites the files of the built site.
+import { existsSync } from 'node:fs';
 import { glob, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
@@ -23,4 +24,10 @@ export async function filesOf(
   const paths: string[] = [];
   for await (const path of glob(pattern, { cwd: site, exclude })) paths.push(path);
   return paths.sort();
+}
+
+/** Returns the file of the page at a path such as `/disk/`, from the site's folder. It depends on Astro's `build.format`. */
+export function findPageFile(site: string, path: string): string | undefined {
+  const files = [join('.', path, 'index.html'), join('.', `${path.slice(0, -1)}.html`)];
+  return files.find((file) => existsSync(join(site, file)));
 }

@@ -3,11 +3,12 @@
 import { resolve } from 'node:path';
 import { removeBase } from '../../runner/index.ts';
 import type { Options } from '../options.ts';
+import type { OtherPlugins } from '../other-plugins.ts';
 import { ownFile } from '../own-file.ts';
 import type { Project } from '../project.ts';
 import type { ResultsReader } from './results-reader.ts';
 
-export interface Site extends Project {
+export interface Site extends Project, OtherPlugins {
   readonly title: string;
   readonly summary: string;
 }

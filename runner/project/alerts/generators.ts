@@ -111,7 +111,9 @@ const pathsBy: Readonly<Record<Generator, (page: Source) => readonly string[]>> 
     const [locale, rest] = splitLocale(locales, own);
     const shared = locale === locales[0] ? [rest, ...routes] : routes;
     const localized = locales.flatMap((each) => shared.map((path) => addLocale(each, path)));
-    return [...new Set([own, ...routes, ...localized, ...values('redirectFrom')])];
+    const paths = [...new Set([own, ...routes, ...localized, ...values('redirectFrom')])];
+    const files = site?.isFileFormat ? paths.map((path) => path.replace(/\/?$/, '.html')) : [];
+    return [...paths, ...files];
   },
 };
 

@@ -236,6 +236,12 @@ export const siteSchema = z.strictObject({
       "Astro's `base`, if your links include it. A path outside it may then be another application's. Default: links need no base.",
     )
     .exactOptional(),
+  format: z
+    .enum(['directory', 'file', 'preserve'])
+    .describe(
+      "Astro's `build.format`. With `file`, the link of an alert may end in `.html`. Default: `directory`.",
+    )
+    .exactOptional(),
   locales: z
     .array(z.string().regex(/^[\w-]+$/, 'expected `root`, or a folder such as `de`'))
     .min(1)

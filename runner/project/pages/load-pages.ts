@@ -5,7 +5,7 @@ import type { Diagnostic } from '../../model/diagnostic.ts';
 import type { Runbook } from '../../model/runbook.ts';
 import { checkLeaks, type ScenarioFiles } from '../../plan/check-scenario.ts';
 import type { Library } from '../../plan/library.ts';
-import { findOriginal } from '../site/layout.ts';
+import { isCopy } from '../site/layout.ts';
 import type { PageFile } from './collect-files.ts';
 import { mapCoverage } from './coverage.ts';
 import { Links } from './load-links.ts';
@@ -77,7 +77,7 @@ export async function loadPages(
     const tests = isBare ? coverage.get(file.runbook.file) : undefined;
     if (tests) file.diagnostics.push(...checkLeaks(file.runbook, tests));
     const lacksTest =
-      isBare && !tests && scenarios.known.length > 0 && !findOriginal(read.site, file.absolute);
+      isBare && !tests && scenarios.known.length > 0 && !isCopy(read.site, file.absolute);
     pages.push({
       runbook: file.runbook,
       ...(fixture && { fixture }),

@@ -5,7 +5,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { planDiagnostic } from '../../plan/check-plan.ts';
 import { checkAnswerNames, checkHandOver, type ScenarioFiles } from '../../plan/check-scenario.ts';
 import { foldersUpwards } from '../../plan/resolve-link.ts';
-import { findOriginal } from '../site/layout.ts';
+import { isCopy } from '../site/layout.ts';
 import { collectFiles } from './collect-files.ts';
 import type { Links } from './load-links.ts';
 import { locator, type PageFiles, type ReadFile, readPage } from './page-files.ts';
@@ -116,7 +116,7 @@ export class Scenarios {
     this.#words.set(root, words);
     const pages: ReadFile[] = [];
     for (const absolute of words.get(alert) ?? []) {
-      if (findOriginal(this.#files.site, absolute)) continue;
+      if (isCopy(this.#files.site, absolute)) continue;
       const page = await this.#files.find(absolute);
       if (page?.runbook.runbook?.alerts.includes(alert)) pages.push(page);
     }

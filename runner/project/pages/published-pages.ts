@@ -7,7 +7,7 @@ import type { SiteLayout } from '../../model/site.ts';
 import { readPageBytes } from '../../page/page-bytes.ts';
 import { isHidden, readSitePage, type SitePage } from '../alerts/generators.ts';
 import type { AlertsConfig } from '../config/runbook-config.ts';
-import { findOriginal } from '../site/layout.ts';
+import { isCopy } from '../site/layout.ts';
 
 export function publishedPages(
   { folder, generator }: Pick<AlertsConfig, 'folder' | 'generator'>,
@@ -21,7 +21,7 @@ export function publishedPages(
       `Cannot find a page in \`${folder}\`, which is \`alerts.folder\` in the config`,
     );
   return files
-    .filter((file) => !isHidden(file, generator) && !findOriginal(site, join(cwd, file)))
+    .filter((file) => !isHidden(file, generator) && !isCopy(site, join(cwd, file)))
     .sort()
     .map((file) => {
       const text = readPageBytes(join(cwd, file)).toString();

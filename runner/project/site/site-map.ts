@@ -15,7 +15,7 @@ import { readPageBytes } from '../../page/page-bytes.ts';
 import { alertSlug, runbookUrlPath } from '../../page/parse/alert-slug.ts';
 import { pagePath } from '../../plan/site-paths.ts';
 import { readUnchecked } from '../pages/cached-readers.ts';
-import { findOriginal } from './layout.ts';
+import { findOriginal, isCopy } from './layout.ts';
 
 export interface RouteClash {
   /** Absolute. */
@@ -146,7 +146,7 @@ export class SiteMap {
       return undefined;
     this.#bySlug ??= new Map(
       [...this.texts.keys()]
-        .filter((file) => !findOriginal(this.#site, file))
+        .filter((file) => !isCopy(this.#site, file))
         .toReversed()
         .flatMap((file) => {
           const { alerts = [], aliases = [] } = this.parse(file).runbook ?? {};

@@ -61,7 +61,8 @@ export function startNavigation(session: Session): void {
       for (const link of links) link.href = addIncident(session, link.href);
     marked = session.id;
   });
-  document.addEventListener('click', (event) => {
+  // A site's router listens to the document, and passes over a click that has been handled.
+  document.body.addEventListener('click', (event) => {
     const link = (event.target as Element).closest<HTMLAnchorElement>(
       'a[href*="incident="], [data-demo] .next a, .incident-next a',
     );

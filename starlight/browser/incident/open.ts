@@ -54,8 +54,11 @@ function beginAtFix(session: Session, { file }: RunbookPage): void {
   const heading = findHeading(page, findTarget()?.id ?? '');
   const steps = heading ? stepsBelow(page, heading) : [];
   const [first] = steps;
-  const isFromSite = URL.parse(document.referrer)?.origin === location.origin;
   const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  // With a router, the document may have been loaded for another page of the site.
+  const isFromSite =
+    URL.parse(document.referrer)?.origin === location.origin ||
+    URL.parse(navigation?.name ?? '')?.pathname !== location.pathname;
   if (first?.remedy === undefined || isFromSite || navigation?.type !== 'navigate') return;
   if (steps.some((step) => classOf(step) === 'destructive'))
     session.append(file, { kind: 'jump', file, step: first.id });

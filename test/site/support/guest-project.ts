@@ -96,6 +96,8 @@ description: What works today.
 owner: platform
 ---
 
+In the '90s, a 5" disk held "(a)" or "\`b\`"s --- rock 'n' roll. . . .
+
 It's "fine" -- mostly... <span class="badge">up</span>
 
 [Home](/handbook/), [untranslated](/handbook/de/ops/disk/), [Grafana](/grafana/d/x), [the host's status](/status/), [a runbook](../ops/queue/).
@@ -124,7 +126,7 @@ import { Card, Code } from '@astrojs/starlight/components';
 
 <Card title="Start">It's [here](/handbook/status/).</Card>
 
-<Code code="echo hello" lang="sh" />
+<Code code={'echo\\thello'} lang="sh" />
 `;
 
 export function writeConfig(site: object = {}): string {
