@@ -26,6 +26,7 @@ export default defineConfig({
       description:
         'Runbooks for Engram clusters. Their commands are executed against test clusters.',
       customCss: ['./src/theme.css'],
+      routeMiddleware: './src/route-data.ts',
       editLink: { baseUrl: packageFile.config.editUrl },
       // The next page in the alphabet is not the next thing to do.
       pagination: false,

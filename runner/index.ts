@@ -20,6 +20,7 @@ export type {
   DrillTimes,
   FinishedDrill,
 } from './model/drill.ts';
+export { escapeControls } from './model/escape-controls.ts';
 export type { JsonPattern, Placeholder } from './model/expectation.ts';
 export {
   countScreens,
@@ -33,6 +34,7 @@ export { isQuestion } from './model/question.ts';
 export type { RunbookReport, RunEnd, RunReport, StepReport, Totals } from './model/report.ts';
 export { findFirstCommand, hasFinished, hasPassed } from './model/report.ts';
 export { findReviewProblem } from './model/review.ts';
+export { listSteps, rollbackSteps } from './model/run-order.ts';
 export type {
   FixtureFacts,
   Runbook,

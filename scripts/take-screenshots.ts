@@ -29,17 +29,13 @@ async function takeIncident(): Promise<void> {
   const example = run?.pages[run.file]?.steps[0]?.example;
   if (example === undefined) throw new Error(`${demoFile} has no output of a first step`);
   const link = `/operations/runbooks/engram-node-down/?node=${example.values['NODE']}`;
-  for (const [file, width] of [
-    ['public/screenshot.png', 1280],
-    ['src/assets/screenshots/incident.png', 760],
-  ] as const) {
-    const page = await openPage(link, width, 900);
-    await page.getByLabel('Your output').first().fill(example.output);
-    await page.getByRole('button', { name: 'Check' }).click();
-    await page.locator('.pasted-result .next').waitFor();
-    await scrollToHeading(page, 'Find the cause');
-    await savePicture(page, file);
-  }
+  await savePicture(await openPage(link, 1440, 900), 'public/screenshot.png');
+  const page = await openPage(link, 760, 900);
+  await page.getByLabel('Your output').first().fill(example.output);
+  await page.getByRole('button', { name: 'Check' }).click();
+  await page.locator('.pasted-result .next').waitFor();
+  await scrollToHeading(page, 'Find the cause');
+  await savePicture(page, 'src/assets/screenshots/incident.png');
 }
 
 async function openPage(path: string, width: number, height: number): Promise<Page> {

@@ -366,7 +366,7 @@
   connectivity; node is isolated; cut off from peers; link between zones down; VPN tunnel down; each thinks the other is
   dead; ufw or nftables rule; stale ARP entry; blackhole route; flaky network; asymmetric routing; partitioned true;
   split in two; CNI Calico Cilium problem; heartbeats lost between hosts; fiber cut; fail2ban banned a peer; tc netem;
-  which ports must be open; up but peers unreachable; cross-AZ connectivity; UDP dropped; servers are up but can't reach
+  up but peers unreachable; cross-AZ connectivity; UDP dropped; servers are up but can't reach
   each other; firewall is blocking traffic between nodes; two sites lost contact; packets dropped between hosts; half
   the nodes can't see the other half; network split
 /operations/partition-handling/manual-intervention/: >-
@@ -452,6 +452,8 @@
 /guides/undo/: >-
   add a rollback to a step; write an undo; reverse a step; step has no undo; undo block; change that cannot be undone in
   a page; test an undo
+/guides/follow-a-runbook/: >-
+  offline; read the runbooks offline; use the site without a network; save all runbooks in one file
 /guides/secure-a-cluster/: >-
   401 Unauthorized; invalid API key; 403 Forbidden; authentication failed; lost my key; TLS handshake failed; security
   hardening; require authentication; turn on HTTPS; encrypt traffic in transit; anyone can access the API; lock it down;
@@ -484,6 +486,8 @@
 /guides/starlight-plugin/: >-
   add the plugin to our Astro site; translate a page; site in another language; publish our own runbooks; preview my
   page; build the docs; deploy the documentation
+/reference/a-healthy-host/: >-
+  ports; which ports to open in the firewall; which ports must be open; port 7432; port 7946; list of network ports
 /reference/reports/: >-
   JUnit, TAP or JSON report; secrets in a report; cache test results; skip unchanged tests; flaky test
 /guides/step-through/: >-

@@ -30,7 +30,11 @@ export const siteOptions = {
     phrases: () => readSearchPhrases(process.cwd()),
     alertPrefix: 'Engram',
     // The reference mentions nearly every word, but most readers want the page that says what to do.
-    weights: { '/reference/specification/': 1, '/reference/': 0.4 },
+    weights: {
+      '/reference/specification/': 1,
+      '/reference/a-healthy-host/': 0.7,
+      '/reference/': 0.4,
+    },
   },
   llms: {
     summary: 'Runbooks for Engram clusters. Their commands are executed against test clusters.',
@@ -44,7 +48,7 @@ export const siteOptions = {
   offline: {
     pages: [
       '{index,runbooks}.html',
-      '{alerts,status,operations,reference/doctor}/**/index.html',
+      '{alerts,status,operations,try-an-incident,reference/doctor}/**/index.html',
       'reference/{glossary,engram-glossary,a-healthy-host}/index.html',
       'guides/{follow-a-runbook,secure-a-cluster,how-engram-works,what-cannot-be-undone}/index.html',
     ],

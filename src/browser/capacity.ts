@@ -28,9 +28,9 @@ function answer(form: HTMLFormElement): void {
   );
 }
 
-function show({ headline, rows, cautions, command }: CapacityAnswer): void {
+function show({ headline, rows, hasCaution, command }: CapacityAnswer): void {
   setText('headline', headline);
-  setText('cautions', cautions.join('. '));
+  document.querySelector('[data-capacity="headline"]')?.classList.toggle('has-caution', hasCaution);
   setText('command', command);
   const cells = document.querySelectorAll('[data-capacity="rows"] tbody :is(th, td)');
   for (const [place, text] of rows.flat().entries()) {

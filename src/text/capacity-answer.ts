@@ -4,10 +4,11 @@ import { resources, utilisationTarget } from '../../ops/commands/capacity/usage.
 
 export interface CapacityAnswer {
   readonly nodesNeeded: number;
+  /** It begins with the worst result. */
   readonly headline: string;
   /** For each resource: its name, usage now, nodes needed, usage then, and usage after one node is lost. */
   readonly rows: readonly (readonly string[])[];
-  readonly cautions: readonly string[];
+  readonly hasCaution: boolean;
   /** Computes the same in a terminal. */
   readonly command: string;
 }
@@ -20,9 +21,11 @@ export function capacityAnswer(input: PlanInput): CapacityAnswer {
   const then = project(input, plan.nodesNeeded);
   const { processor, memory, disk } = usage;
   const needed = plan.nodesNeeded === 1 ? '1 node' : `${plan.nodesNeeded} nodes`;
+  const warnings = cautions(then).map(toSentence);
+  const result = `${needed} needed for ${growth} times the load, decided by ${inProse(plan.decidedBy)}. While all run, no resource is above ${utilisationTarget} %.`;
   return {
     nodesNeeded: plan.nodesNeeded,
-    headline: `${needed} needed for ${growth} times the load, decided by ${inProse(plan.decidedBy)}. No resource is then above ${utilisationTarget} %.${describeFraction(usage)}`,
+    headline: `${[...warnings, result].join(' ')}${describeFraction(usage)}`,
     rows: resources.map((resource) => [
       inProse(resource),
       percent(usage[resource]),
@@ -30,7 +33,7 @@ export function capacityAnswer(input: PlanInput): CapacityAnswer {
       percent(then.used[resource]),
       then.usedAfterLoss === null ? '–' : percent(then.usedAfterLoss[resource]),
     ]),
-    cautions: cautions(then).map(inProse),
+    hasCaution: warnings.length > 0,
     command: `engram-ops capacity plan --nodes ${nodes} --cpu ${processor} --memory ${memory} --disk ${disk} --growth ${growth} --replicas ${copies}`,
   };
 }
@@ -42,6 +45,10 @@ function describeFraction(usage: PlanInput['usage']): string {
   const value = usage[resource];
   const meant = Number((value * 100).toFixed(1));
   return ` This takes ${inProse(resource)} as ${value} %. If you mean ${meant} %, enter ${meant}.`;
+}
+
+function toSentence(caution: string): string {
+  return `${caution.charAt(0).toUpperCase()}${inProse(caution.slice(1))}.`;
 }
 
 function percent(value: number): string {

@@ -1,5 +1,4 @@
 // Makes the top of a page speak of the alert that has fired.
-import { formatSilence } from '../text/silence.ts';
 import { all } from './dom.ts';
 import type { Link } from './values.ts';
 
@@ -12,12 +11,6 @@ export function fillInAlert(root: ParentNode, { values, labels }: Omit<Link, 're
     if (value === undefined) continue;
     mark.textContent = value;
     mark.classList.add('is-filled');
-  }
-  for (const command of all(root, '.silence-command')) {
-    const linked: readonly [string, string][] = JSON.parse(command.dataset['labels'] ?? '');
-    const known = linked.flatMap(([key, label]) => (labels[key] ? [[label, labels[key]]] : []));
-    const alertname = command.closest<HTMLElement>('[data-alert]')?.dataset['alert'] ?? '';
-    command.textContent = formatSilence({ alertname, ...Object.fromEntries(known) });
   }
 }
 

@@ -1,20 +1,17 @@
-// The fields for a page's values: those at its top, and those that a step adds for what it still needs.
+// The fields for a page's values: those that the build has drawn, and those that a step adds for what it still needs.
 import { findFlaw } from '../../runner/browser.ts';
 import { all, element, setChildren, withCode } from './dom.ts';
 import { type RunbookPage, t } from './page.ts';
 import { normalized, type Parameter } from './values.ts';
 
 export function parametersOf(root: ParentNode): readonly Parameter[] {
-  return all(root, '[data-parameter]').map(({ dataset }) => JSON.parse(dataset['parameter'] ?? ''));
+  return JSON.parse(root.querySelector('[data-parameters]')?.getAttribute('data-parameters') ?? '');
 }
 
 export function startFields(page: RunbookPage): void {
-  for (const field of all(page.root, '.value:has([data-parameter])')) bindField(field, page);
-  for (const field of all(page.root, '.value[data-for-tab]')) {
-    const [name = '', choice] = field.dataset['forTab']?.split('=') ?? [];
-    page.watch(() => {
-      field.hidden = (page.source.read()[name] ?? page.tabs[name]) !== choice;
-    });
+  for (const field of all(page.root, '[data-field]')) {
+    bindField(field, page);
+    showRefusal(field, page.link.refusals[field.dataset['field'] ?? ''] ?? '');
   }
 }
 
@@ -28,7 +25,7 @@ export function createField(name: string): HTMLElement {
   return element(
     'div',
     { className: 'value not-content print:hidden' },
-    element('label', {}, element('code', {}, name), input),
+    element('label', {}, element('code', { className: 'value-name' }, name), input),
     element('span', { className: 'value-about' }),
     element('span', { className: 'value-refused', role: 'alert', hidden: true }),
   );
@@ -45,33 +42,42 @@ export function showRefusal(field: Element, reason: string): void {
 
 /** A field stays once the reader has used it. Returns a function that leads to the first empty one. */
 export function startStepFields(step: HTMLElement, page: RunbookPage): () => void {
-  const fields = new Map<string, HTMLElement>();
+  const fields = new Map(all(step, '[data-field]').map((field) => [field.dataset['field'], field]));
   const show = (): void => {
-    const { asked, refusals, needs } = page.source.readStep(step);
-    for (const name of asked.filter((each) => !fields.has(each)).toReversed()) {
-      const field = createField(name);
-      field.addEventListener('input', () => field.classList.add('is-used'), true);
-      fields.set(name, field);
-      step.querySelector('.step-head')?.after(field);
-      bindField(field, page);
-    }
-    for (const [name, field] of fields) {
+    const { asked, refusals } = page.source.readStep(step);
+    for (const name of asked.filter((each) => !fields.has(each)))
+      fields.set(name, addField(step, name, page));
+    for (const [name = '', field] of fields) {
       const [isMissing, reason] = [asked.includes(name), refusals[name]];
-      const request = needs.some(({ list }) => list === name)
-        ? t('value.listMissing')
-        : t('value.missing');
-      const about = reason ? t('value.refused', { reason }) : request;
-      field.hidden = !isMissing && !field.classList.contains('is-used');
+      field.hidden = !isMissing && field.matches('.is-added:not(.is-used)');
       field.classList.toggle('is-missing', isMissing);
-      field.querySelector('.value-about')?.replaceChildren(...withCode(isMissing ? about : ''));
+      if (isMissing && reason) showRefusal(field, t('value.refused', { reason }));
     }
   };
+  // The styles keep a repeated field out of sight until the reader turns to its step.
+  step.addEventListener('click', () => step.classList.add('is-visited'), true);
   whenNear(step, () => page.watch(show));
   return () => {
     const field = step.querySelector('.value.is-missing');
     if (field) showRefusal(field, t('value.notCopied'));
     field?.querySelector('input')?.focus();
   };
+}
+
+/** Repeats the field of a parameter, or makes one for a value that an earlier step should have given. */
+function addField(step: HTMLElement, name: string, page: RunbookPage): HTMLElement {
+  const original = page.root.querySelector(`[data-field="${name}"]`);
+  const field = (original?.cloneNode(true) as HTMLElement | undefined) ?? createField(name);
+  const isList = page.source.readStep(step).needs.some(({ list }) => list === name);
+  if (original) showRefusal(field, '');
+  else
+    field.querySelector('.value-about')?.append(t(isList ? 'value.listMissing' : 'value.missing'));
+  field.classList.remove('is-used');
+  field.classList.add('is-added');
+  field.addEventListener('input', () => field.classList.add('is-used'), true);
+  step.querySelector('.expressive-code')?.before(field);
+  bindField(field, page);
+  return field;
 }
 
 /**
@@ -94,14 +100,13 @@ function whenNear(step: HTMLElement, addFields: () => void): void {
   observer.observe(step);
 }
 
-export function bindField(field: HTMLElement, page: RunbookPage): void {
+function bindField(field: HTMLElement, page: RunbookPage): void {
   const input = field.querySelector('input');
   if (input === null) return;
   const { name } = input;
   const parameter = page.parameters.find((each) => each.name === name) ?? { name };
   let shown = page.source.read()[name];
   input.value = shown ?? '';
-  if (input.dataset['parameter']) showRefusal(field, page.link.refusals[name] ?? '');
   const take = ({ type }: Event): void => {
     const value = normalized(input.value.trim(), parameter);
     const reason = value === '' ? undefined : findFlaw(value, parameter);

@@ -52,8 +52,9 @@ export function startRunbookPage(root: HTMLElement): RunbookPage {
   startFolds();
   fillInAlert(root, link);
   if (alert) showOnlyAlert(root, alert);
-  else if (!isContinued && !location.search && !location.hash && root.querySelector('.is-asked'))
-    showAsProcedure(root);
+  // A reader who has come for planned work has no alert.
+  else if (!isContinued && !location.search && !location.hash)
+    root.querySelector('.is-procedure-too')?.remove();
   return page;
 }
 
@@ -112,11 +113,4 @@ function createSource(
       refresh();
     },
   };
-}
-
-/** Planned work begins with its values and prerequisites, also on a page that an alert can lead to. */
-function showAsProcedure(root: ParentNode): void {
-  for (const fold of all<HTMLDetailsElement>(root, '.facts-settings, .facts-more'))
-    fold.open = true;
-  root.querySelector('.alerts')?.remove();
 }

@@ -6,6 +6,9 @@ import { registerRoute } from 'workbox-routing';
 /** Written by the build: every file that an incident needs. */
 declare const MANIFEST: { readonly url: string; readonly revision: string }[];
 
+/** Written by the build: the address of the page that stands in for one that is not saved. */
+declare const OFFLINE_PAGE: string;
+
 /** A global of service workers. */
 declare const clients: { claim(): Promise<void> };
 
@@ -24,7 +27,9 @@ registerRoute(
     const prompt = await Promise.race([answer, late()]).catch(() => undefined);
     // A proxy answers with 502, 503 or 504 for a site that is down.
     if (prompt !== undefined && prompt.status < 500) return prompt;
-    return (await savedCopy(new URL(request.url).pathname)) ?? (await answer);
+    const copy = await savedCopy(new URL(request.url).pathname);
+    if (copy !== undefined || request.mode !== 'navigate') return copy ?? answer;
+    return answer.catch(async () => (await savedCopy(OFFLINE_PAGE)) ?? Response.error());
   },
 );
 

@@ -2,8 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { settings } from 'virtual:runbooks/settings';
-import { digestSteps, parseRecord } from '../../runner/index.ts';
+import { parseRecord } from '../../runner/index.ts';
 import { publishedPage, readPage } from './site-data.ts';
+import { listStepResults } from './step-results.ts';
 
 export function readDemo() {
   const { root, configFolder, demo = '' } = settings;
@@ -30,12 +31,14 @@ export function readDemo() {
     const value = steps.find((step) => name in step.values)?.values[name];
     return value === undefined ? [] : [[name, value]];
   });
+  // An edit of another step does not concern the recording.
+  const unchanged = listStepResults([run], { ...readPage(page.file).runbook, file: run.file });
   return {
     run,
     alert,
     page,
     steps: steps.map(({ id, output }) => ({ id, output })),
     query: `?${new URLSearchParams(values)}`,
-    isOutdated: visited.digest !== digestSteps(readPage(page.file).runbook),
+    isOutdated: steps.some(({ id }) => !unchanged.some((each) => each.id === id)),
   };
 }

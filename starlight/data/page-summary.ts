@@ -95,6 +95,11 @@ export function summarizePage(results: readonly TestResult[], page: Runbook): Pa
   return { ...figures, verdict: chooseVerdict(figures) };
 }
 
+/** Returns the run whose date stands for the page: its last failure, or else the oldest, since which all tests have run. */
+export function findDatingRun({ failures, runs }: PageSummary): CarriedRun | undefined {
+  return failures[0]?.run ?? runs.at(-1);
+}
+
 function chooseVerdict({
   runs,
   failures,

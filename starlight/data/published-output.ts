@@ -3,11 +3,14 @@ import {
   type CarriedRun,
   createMasker,
   type DrillResult,
+  escapeControls,
+  joinStreams,
   type RecordedStep,
   type TestResult,
 } from '../../runner/index.ts';
 
 type Masker = ReturnType<typeof createMasker>;
+type Visit = NonNullable<CarriedRun['trace']>['visits'][number];
 
 /** Returns the results as they may be published. `hasExamples` is `site.examples` of the config. */
 export function publishResults(
@@ -22,7 +25,7 @@ export function publishResults(
   }));
 }
 
-/** Without a masker, all output is left out. Of a trace, the site only needs to know which steps it has visited. */
+/** Without a masker, all output is left out. */
 function publishRun(run: CarriedRun, masker: Masker | undefined): CarriedRun {
   const { failure, trace } = run;
   const pages = Object.entries(run.pages).map(([file, page]) => [
@@ -35,16 +38,30 @@ function publishRun(run: CarriedRun, masker: Masker | undefined): CarriedRun {
     failure: failure && { ...failure, reason: failure.reason && masker?.mask(failure.reason) },
     trace: trace && {
       values: {},
-      visits: trace.visits.map(({ file, id, command, checks, ms }) => ({
-        file,
-        id,
-        command,
-        checks,
-        ms,
-      })),
+      visits: trace.visits.map((visit) => publishVisit(visit, masker)),
       undos: trace.undos,
     },
   };
+}
+
+/** The output of a visit can serve as an example, unless the tool has refused or the record has masked a part of it. */
+function publishVisit(visit: Visit, masker: Masker | undefined): Visit {
+  const { file, id, command, checks, ms, output, row } = visit;
+  const bare = { file, id, command, checks, ms };
+  const isAnswer = visit.refusal === undefined && visit.noAnswer === undefined;
+  if (masker === undefined || output === undefined || output.isMasked || !isAnswer) return bare;
+  return {
+    ...bare,
+    row,
+    output: { stdout: masker.mask(escapeControls(joinStreams(output))) },
+    values: maskValues({ ...visit.values, ...visit.captured }, masker),
+  };
+}
+
+function maskValues(values: Readonly<Record<string, string>>, masker: Masker) {
+  return Object.fromEntries(
+    Object.entries(values).map(([name, value]) => [name, masker.maskValue(name, value)]),
+  );
 }
 
 function publishStep(
@@ -52,13 +69,9 @@ function publishStep(
   masker: Masker | undefined,
 ): RecordedStep {
   if (masker === undefined || example === undefined) return step;
-  const values = Object.entries(example.values).map(([name, value]) => [
-    name,
-    masker.maskValue(name, value),
-  ]);
   return {
     ...step,
-    example: { output: masker.mask(example.output), values: Object.fromEntries(values) },
+    example: { output: masker.mask(example.output), values: maskValues(example.values, masker) },
     changed: changed?.map((change) => ({
       ...change,
       host: masker.mask(change.host),

@@ -1,5 +1,5 @@
 // Completes the HTML of a runbook with what can change without its text, because the rendered Markdown is cached between
-// builds: verdicts, examples, and the rows of a shared table.
+// builds: fields, verdicts, examples, and the rows of a shared table.
 import {
   allSteps,
   type DecisionRow,
@@ -8,12 +8,14 @@ import {
 } from '../../runner/incident/log/index.ts';
 import type { Wording } from '../labels/translate.ts';
 import type { Example } from '../output/example.ts';
+import { fillFieldSlots } from '../output/fields.ts';
 import { showSharedRows } from '../output/shared-rows.ts';
 import { fillOutputSlots } from '../output/step-output.ts';
 import { fillVerdictSlots } from '../text/verdict-badge.ts';
 import { stepExamples } from './examples.ts';
 import { publishLibrary } from './library.ts';
-import { findTests, publishedPage } from './site-data.ts';
+import { placeFields } from './page-parameters.ts';
+import { findTests, publishedPage, readPage } from './site-data.ts';
 import { judgeSteps } from './step-results.ts';
 
 /** The pages do not change during a build, but they do under the dev server. */
@@ -28,8 +30,15 @@ export async function completeSteps(
 ): Promise<string> {
   const { tested, summary } = findTests(file);
   const page = publishedPage(tested);
-  const judged = fillVerdictSlots(html, judgeSteps(summary.steps, summary.file), wording);
-  const filled = fillOutputSlots(judged, page.steps, examples ?? stepExamples(summary), wording);
+  const { runbook, text } = readPage(file);
+  const withFields = fillFieldSlots(html, placeFields(runbook, text).bySteps, wording);
+  const judged = fillVerdictSlots(withFields, judgeSteps(summary.steps, summary.file), wording);
+  const filled = fillOutputSlots(
+    judged,
+    page.steps,
+    examples ?? stepExamples(summary, readPage(tested).runbook),
+    wording,
+  );
   const rows = page.steps.flatMap(({ decision }) => decision?.rows ?? []);
   if (!rows.some(({ when }) => when.kind === 'shared')) return filled;
 

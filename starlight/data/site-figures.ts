@@ -1,6 +1,6 @@
 // All runbooks with their results, for the figures of the whole site.
 import { settings } from 'virtual:runbooks/settings';
-import { describeSiteTests } from '../text/test-summary.ts';
+import { drawSiteFigures } from '../text/site-figures.ts';
 import type { readLocale } from './locale.ts';
 import { runbookPages } from './runbook-pages.ts';
 import { findTests, lacksSteps } from './site-data.ts';
@@ -13,7 +13,8 @@ export async function listPageResults(locale?: Locale) {
     .map((page) => ({ page, ...findTests(page.file) }));
 }
 
-export async function describeSiteFigures(locale: Locale): Promise<string> {
+/** Returns HTML. */
+export async function showSiteFigures(locale: Locale): Promise<string> {
   const summaries = (await listPageResults(locale)).map(({ summary }) => summary);
-  return describeSiteTests(summaries, { wording: locale, system: settings.testSystem });
+  return drawSiteFigures(summaries, { wording: locale, system: settings.testSystem });
 }

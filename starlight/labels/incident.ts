@@ -121,4 +121,8 @@ export const incidentLabels = {
     'This browser does not save the incident. Save the log before you close the tab.',
   'incident.full': 'The log is full. Save it, and close the incident.',
   'incident.outdated': 'The runbook has changed, and some entries of the log no longer fit it.',
+  'progress.step': 'Step {{at}} of {{of}}',
+  'progress.now': 'You are here',
+  'progress.done': 'Done',
+  'progress.failed': 'Not as expected',
 } as const;

@@ -1,7 +1,7 @@
 // Labels of what a step shows below its command.
 export const outputLabels = {
   'output.expected': 'Expected output',
-  'output.example': 'Example',
+  'output.example': 'Example from a test, not your output',
   'output.moreLines': '… {{count}} more lines',
   'output.changed': 'In its test, this changed {{objects}}',
   'output.changedMore': 'more',
@@ -16,8 +16,8 @@ export const outputLabels = {
   'condition.hasUnordered': 'has {{text}}, in any order',
   'condition.hasNo': 'has no {{text}}',
   'condition.isLike': 'is like {{text}}',
-  'condition.jq': 'passes the jq filters of the exact condition',
-  'condition.regex': 'matches the pattern of the exact condition',
+  'condition.jq': 'passes the checks under Details',
+  'condition.regex': 'fits the pattern under Details',
   'condition.lines': 'lines like these',
   'condition.fields': 'fields like these',
   'condition.limits': '{{parts}}, with {{limits}}',

@@ -4,7 +4,7 @@ import { EXIT, visit } from 'unist-util-visit';
 import { allSteps, type DecisionRow, type Runbook, type Step } from '../../runner/index.ts';
 import type { StepText } from '../labels/steps.ts';
 import type { Wording } from '../labels/translate.ts';
-import { sampleLine } from '../output/sample.ts';
+import { elide, sampleLine } from '../output/sample.ts';
 import { findCaller } from './remedy-end.ts';
 
 export interface TableContext {
@@ -32,7 +32,9 @@ export function markDecision(table: Table, step: Step, context: TableContext): v
           ? piece
           : { ...piece, capture: piece.capture.toLowerCase().replaceAll('_', ' ') },
       );
-      code.data = { hChildren: [{ type: 'raw', value: sampleLine(pieces, context.wording) }] };
+      code.data = {
+        hChildren: [{ type: 'raw', value: sampleLine(pieces.map(elide), context.wording) }],
+      };
     }
   }
 }

@@ -2,7 +2,8 @@
 // and the expected output without one.
 import { definePlugin, type ExpressiveCodePlugin } from '@expressive-code/core';
 import { type Element, h, select } from '@expressive-code/core/hast';
-import { fromFenceMeta, type StepFence } from './fence-meta.ts';
+import { fromFenceMeta, type SqlButtons, type StepFence } from './fence-meta.ts';
+import { keepWordsWhole } from './whole-words.ts';
 
 type ExpectationFence = Extract<StepFence, { kind: 'expectation' }>;
 
@@ -16,10 +17,14 @@ export function ecSteps(): ExpressiveCodePlugin {
         const fence = fromFenceMeta((word) => codeBlock.metaOptions.getString(word));
         if (fence !== undefined) fences.set(codeBlock, fence);
       },
+      postprocessRenderedLine: ({ codeBlock, renderData }) => {
+        if (fences.get(codeBlock)?.kind === 'command') keepWordsWhole(renderData.lineAst);
+      },
       postprocessRenderedBlock: ({ codeBlock, renderData }) => {
         const fence = fences.get(codeBlock);
         if (fence?.kind === 'command' || fence?.kind === 'transcript')
           showCommand(renderData.blockAst, fence.code);
+        if (fence?.kind === 'command' && fence.sql) showSql(renderData.blockAst, fence.sql);
         if (fence?.kind === 'expectation') showExpectation(renderData.blockAst, fence);
         const number = (codeBlock.parentDocument?.positionInDocument?.groupIndex ?? 0) + 1;
         nameBlock(renderData.blockAst, fence, number);
@@ -35,6 +40,21 @@ function showCommand(figure: Element, code: string): void {
   if (button === undefined)
     throw new Error('Unexpected code block without a copy button, expected one on a command');
   button.properties['dataCode'] = code.replaceAll('\n', '\u007f');
+}
+
+/** A query has a button for each place where it can be pasted. The page's script gives them their texts. */
+function showSql(figure: Element, { client, shell, psql }: SqlButtons): void {
+  const [copy, button] = [select('.copy', figure), select('.copy button', figure)];
+  if (copy === undefined || button === undefined) return;
+  addClass(figure, 'is-sql');
+  const { dataCode, dataCopied } = button.properties;
+  const buttons = [
+    h('button', { dataCode, dataCopied }, shell),
+    h('button.for-psql', { dataCode: '', dataCopied, hidden: true }, psql),
+  ];
+  copy.children = [...copy.children.filter((child) => child !== button), ...buttons];
+  const head = h('div.sql-head', { dataPagefindIgnore: '' }, [h('span', client), copy]);
+  figure.children = [head, ...figure.children.filter((child) => child !== copy)];
 }
 
 function showExpectation(figure: Element, { caption }: ExpectationFence): void {

@@ -1,10 +1,22 @@
 // Passes data about a fence from the Markdown plugin to the code renderer: as one quoted word in the fence's info
 // string, base64url, because the renderer interprets braces, quotes and slashes.
 
+/** The line above a query names its client, and has these labels on its buttons. */
+export interface SqlButtons {
+  readonly client: string;
+  readonly shell: string;
+  readonly psql: string;
+}
+
 /** A fence that belongs to a step. */
 export type StepFence =
   /** The exact commands for the copy button, because the renderer trims trailing white space. */
-  | { readonly kind: 'command'; readonly stepId: string; readonly code: string }
+  | {
+      readonly kind: 'command';
+      readonly stepId: string;
+      readonly code: string;
+      readonly sql?: SqlButtons | undefined;
+    }
   /** Commands with their output; `code` contains only the commands. */
   | {
       readonly kind: 'transcript';

@@ -16,6 +16,7 @@ import { isRunbookFile } from './is-runbook.ts';
 import { keepPunctuation } from './punctuation.ts';
 import { remarkSteps } from './remark-steps.ts';
 import { siteLinks } from './site-links.ts';
+import { markTableMessages } from './table-messages.ts';
 import { tabs } from './tabs.ts';
 
 /** Astro's default processor runs no remark plugins. It is replaced, unless the site has given it plugins of its own. */
@@ -26,7 +27,8 @@ export async function addRemarkPlugins(
     drawings: drawingsFolder,
     everyPage,
     escalation,
-  }: Pick<Options, 'drawings' | 'everyPage' | 'escalation'>,
+    search,
+  }: Pick<Options, 'drawings' | 'everyPage' | 'escalation' | 'search'>,
 ): Promise<void> {
   const { isUnifiedProcessor, unified } = await import('@astrojs/markdown-remark').catch(
     (cause: unknown) => {
@@ -61,6 +63,7 @@ export async function addRemarkPlugins(
     [siteLinks, { ...project.layout, isFileFormat, trailingSlash, everyPage }],
     everyPage ? [remarkSteps, steps] : limitToRunbooks(remarkSteps(steps)),
     everyPage ? () => convertCallouts : limitToRunbooks(convertCallouts),
+    ...(search ? [limitToRunbooks(markTableMessages)] : []),
     [drawings, drawingsFolder],
     tabs,
     folds,

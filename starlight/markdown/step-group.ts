@@ -8,12 +8,13 @@ import {
   type Step,
 } from '../../runner/index.ts';
 import type { StepText } from '../labels/steps.ts';
+import { fieldsSlot } from '../output/fields.ts';
 import { changesSlot, outputSlot } from '../output/step-output.ts';
 import { escapeHtml } from '../text/html.ts';
 import { inList } from '../text/list.ts';
 import { container } from './container.ts';
 import { expectationCaption } from './expectation-caption.ts';
-import { type StepFence, toFenceMeta } from './fence-meta.ts';
+import { type SqlButtons, type StepFence, toFenceMeta } from './fence-meta.ts';
 import { fillMarkup } from './markup.ts';
 import { stepDetails, stepHeader } from './step-header.ts';
 
@@ -46,7 +47,7 @@ export function toGroup(
   const isTranscript = first.mergesStderr === true;
   const command: StepFence = isTranscript
     ? { kind: 'transcript', stepId, code }
-    : { kind: 'command', stepId, code };
+    : { kind: 'command', stepId, code, sql: describeSql(first, t) };
   const matchers = (isQuestion(first) ? [] : expectations).map(({ node: block, of }) => ({
     ...block,
     meta: toFenceMeta({ kind: 'expectation', stepId, caption: expectationCaption(of, t) }),
@@ -69,6 +70,7 @@ export function toGroup(
   return container('runbookStep', properties, [
     html(stepHeader(steps, t)),
     ...(warning === undefined ? [] : [warning]),
+    html(fieldsSlot(ids)),
     // The highlighter knows `bash`, but not `Bash`.
     { ...node, lang: node.lang?.toLowerCase(), meta: toFenceMeta(command) },
     ...paragraphs,
@@ -77,11 +79,25 @@ export function toGroup(
     ...(rowCaptures.length === 0 ? [] : [html(keepNote('step.keepRow', rowCaptures, t))]),
     html(
       `<details class="step-details not-content"><summary data-pagefind-ignore>${escapeHtml(t('step.details'))}</summary>` +
-        `<div data-pagefind-ignore>${stepDetails(steps, t)}${changesSlot(stepId)}</div>`,
+        `<div data-pagefind-ignore>${stepDetails(steps, t)}${first.sql ? shellForm(t) : ''}${changesSlot(stepId)}</div>`,
     ),
     ...matchers,
     html('</details>'),
   ]);
+}
+
+function describeSql(step: Step, t: StepText): SqlButtons | undefined {
+  if (step.sql === undefined) return undefined;
+  return {
+    client: step.command ?? 'psql',
+    shell: t('step.copyForShell'),
+    psql: t('step.copyForPsql'),
+  };
+}
+
+/** The page's script fills in the text. */
+function shellForm(t: StepText): string {
+  return `<p>${escapeHtml(t('step.shellForm'))}</p><pre class="shell-form"></pre>`;
 }
 
 /** The runner sets these variables automatically; readers who copy the commands have to set them. */

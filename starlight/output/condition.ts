@@ -1,12 +1,12 @@
 // Says in one sentence what a step's output must be like. Returns HTML.
 
-import type { Placeholder, Step } from '../../runner/index.ts';
+import type { Step } from '../../runner/index.ts';
 import { useHtmlLabels } from '../labels/html.ts';
 import { outputLabels } from '../labels/output.ts';
 import { english, type Wording } from '../labels/translate.ts';
 import { escapeHtml } from '../text/html.ts';
 import { inList } from '../text/list.ts';
-import { sampleJson, sampleLine } from './sample.ts';
+import { elide, sampleJson, sampleLine } from './sample.ts';
 
 /** More lines or fields are not listed one by one, except for those with a limit. */
 const listedMax = 3;
@@ -70,11 +70,6 @@ function clauseOfText(
   if (lines.length > 1 || last === 'any-lines')
     return t('condition.has', { text: some(lines, 'lines', wording) });
   return t(first === 'any-lines' ? 'condition.endsWith' : 'condition.is', { text });
-}
-
-/** In a sentence, an ellipsis stands for text that does not matter. */
-function elide(piece: string | Placeholder): string | Placeholder {
-  return typeof piece !== 'string' && ['<any>', '<word>'].includes(piece.source) ? '…' : piece;
 }
 
 function some(all: readonly string[], noun: 'lines' | 'fields', wording: Wording): string {

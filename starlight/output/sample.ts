@@ -24,6 +24,12 @@ export function sampleLine(pieces: readonly (string | Placeholder)[], wording = 
     .join('');
 }
 
+/** In a sentence or a table, an ellipsis stands for text that does not matter. */
+export function elide(piece: string | Placeholder): string | Placeholder {
+  if (typeof piece === 'string' || piece.capture || piece.equals || piece.condition) return piece;
+  return ['any', 'string', 'word'].includes(piece.type) ? '…' : piece;
+}
+
 /** The page's script replaces `text` by the reader's own value of the variable. */
 export function valueMark(name: string, text = name): string {
   return `<var data-value-of="${escapeHtml(name)}">${escapeHtml(text)}</var>`;

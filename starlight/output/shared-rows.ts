@@ -6,7 +6,7 @@ import type { Wording } from '../labels/translate.ts';
 import { escapeHtml } from '../text/html.ts';
 import { inlineCode } from '../text/inline-code.ts';
 import { describeMeaning } from '../text/row-meaning.ts';
-import { sampleLine } from './sample.ts';
+import { elide, sampleLine } from './sample.ts';
 
 interface Context {
   /** Returns the address to which a row leads. */
@@ -56,7 +56,7 @@ function listConditions({ when }: DecisionRow): readonly string[] {
 function drawRow(row: DecisionRow, index: number, columns: number, context: Context): string {
   const lines = row.when.kind === 'lines' ? row.when.lines : [];
   const condition = lines.map(
-    ({ pieces }) => `<code>${sampleLine(pieces, context.wording)}</code>`,
+    ({ pieces }) => `<code>${sampleLine(pieces.map(elide), context.wording)}</code>`,
   );
   const meanings = Array.from({ length: columns - 1 }, (_, at) =>
     inlineCode(describeMeaning(row.cells[at + 1]).replace(/\.$/, '')),

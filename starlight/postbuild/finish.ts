@@ -7,6 +7,7 @@ import { splitLocale } from '../../runner/index.ts';
 import type { Options } from '../options.ts';
 import type { Project } from '../project.ts';
 import { formatWithPolicy, writeContentPolicy } from './content-policy.ts';
+import { offlinePageName, writeOfflinePage } from './offline-page.ts';
 import { oneFileName, writeOneFile } from './one-file.ts';
 import { writeSearch } from './search.ts';
 import { writeServiceWorker } from './service-worker.ts';
@@ -28,7 +29,9 @@ export async function finishSite(
     await writeOneFile(site, pages, { ...oneFile, search, base, wording: locales[0] });
   for (const [path, render] of Object.entries(options.standalonePages))
     await writeFile(join(site, path), await render(site));
+  if (offline) await writeOfflinePage(site, base, locales[0]);
   const added = [
+    ...(offline ? [offlinePageName] : []),
     ...(oneFile && search ? [oneFileName] : []),
     ...Object.keys(options.standalonePages).filter((path) => path.endsWith('.html')),
   ];

@@ -1,5 +1,6 @@
 // Writes /runbooks.html: all runbooks in one file, to carry into a machine room. It needs nothing beside it.
 
+import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { select, selectAll } from 'hast-util-select';
@@ -41,7 +42,7 @@ export async function writeOneFile(
   const articles = await Promise.all(
     runbooks.map(async ({ url }) => {
       const html = await readFile(join(site, findPageFile(site, url) ?? url), 'utf8');
-      return `<article id="${nameOf(url)}">${ownPart(html, url, inside, base)}</article>`;
+      return `<article id="${nameOf(url)}">${await embedPictures(ownPart(html, url, inside, base), site, base)}</article>`;
     }),
   );
   const [styles, copying, finding, library] = await Promise.all([
@@ -100,6 +101,17 @@ function ownPart(html: string, url: string, inside: ReadonlySet<string>, base: s
       properties['href'] = `#${nameOf(target)}${anchor === undefined ? '' : `--${anchor}`}`;
   }
   return toHtml(main.children);
+}
+
+async function embedPictures(html: string, site: string, base: string): Promise<string> {
+  let embedded = html;
+  for (const [, src = '', ending] of html.matchAll(/ src="(\/[^"]+\.(webp|png|jpeg|gif|avif))"/g)) {
+    const file = join(site, decodeURI(src.slice(base.length)));
+    if (!existsSync(file)) continue;
+    const data = `data:image/${ending};base64,${await readFile(file, 'base64')}`;
+    embedded = embedded.replace(` src="${src}"`, ` src="${data}"`);
+  }
+  return embedded;
 }
 
 /** `/operations/x/y/` is `x-y`. */

@@ -81,6 +81,7 @@ export async function readPages(folder: string): Promise<readonly SearchedPage[]
         description: meta['description'] ?? '',
         keywords: meta['keywords'] ?? '',
         alerts: meta['alerts'] ?? '',
+        messages: meta['messages']?.split('…') ?? [],
         headings: anchors
           .filter(({ element }) => /^h[2-4]$/.test(element))
           .map((anchor) => anchor.text)

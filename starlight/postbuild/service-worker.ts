@@ -7,6 +7,7 @@ import { selectAll } from 'hast-util-select';
 import { toPagePath } from '../address.ts';
 import type { Options } from '../options.ts';
 import { parseHtml } from './html.ts';
+import { offlinePageName } from './offline-page.ts';
 import { oneFileName } from './one-file.ts';
 import { scriptText } from './script.ts';
 import { filesOf, findPageFile } from './site-files.ts';
@@ -34,12 +35,15 @@ export async function writeServiceWorker(
       revision: createHash('sha256')
         .update(await readFile(join(site, path)))
         .digest('hex')
-        .slice(0, 16),
+        .slice(0, 8),
     })),
   );
   await writeFile(
     join(site, 'service-worker.js'),
-    await scriptText('browser/service-worker.ts', { MANIFEST: manifest }),
+    await scriptText('browser/service-worker.ts', {
+      MANIFEST: manifest,
+      OFFLINE_PAGE: `${base}/${offlinePageName}`,
+    }),
   );
 }
 

@@ -1,12 +1,16 @@
 // Finds the page for a pasted error message. Its words are common ones, so it is looked up as a phrase.
 
-type Page = Readonly<Record<'url' | 'text' | 'keywords', string> & { filters: object }>;
+type Page = Readonly<
+  Record<'url' | 'text' | 'keywords', string> & { filters: object; messages?: readonly string[] }
+>;
 
 /** Phrases by the path of their page. */
 export type MessageIndex = Readonly<Record<string, readonly string[]>>;
 
 /** A shorter phrase could be part of any question. */
 const wordsMin = 4;
+/** An author has chosen the words of a message in a table, so fewer are enough. */
+const tableWordsMin = 3;
 /** A phrase that leads to more pages tells nothing. */
 const pagesMax = 3;
 
@@ -26,6 +30,9 @@ export function indexMessages(messages: MessageIndex, pages: readonly Page[]): M
       found.set(phrase, new Set([...(found.get(phrase) ?? []), ...quoting, url]));
     }
   }
+  for (const { url, messages: own = [] } of pages)
+    for (const phrase of own.map(phraseForm).filter((each) => lengthOf(each) >= tableWordsMin))
+      found.set(phrase, new Set([...(found.get(phrase) ?? []), url]));
   const index: Record<string, string[]> = {};
   for (const [phrase, urls] of found)
     for (const url of urls.size > pagesMax ? [] : urls)
@@ -49,7 +56,7 @@ export function matchMessages(index: MessageIndex, query: string): ReadonlyMap<s
 
 /** Whether the index is worth loading for this query. */
 export function mayBeMessage(query: string): boolean {
-  return lengthOf(phraseForm(query)) >= wordsMin || query.includes('_');
+  return lengthOf(phraseForm(query)) >= tableWordsMin || query.includes('_');
 }
 
 /** Words in lower case, each between two spaces. */

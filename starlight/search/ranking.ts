@@ -20,6 +20,8 @@ export interface SearchedPage {
   readonly phrases?: string;
   /** Names of its alerts, separated by blanks. */
   readonly alerts: string;
+  /** The messages that its tables explain. */
+  readonly messages?: readonly string[];
   readonly headings: string;
   readonly text: string;
   readonly filters: Filters;

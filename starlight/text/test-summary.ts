@@ -1,6 +1,6 @@
 // What a page, and the whole site, say about their tests. Pure functions that return text.
 import type { CarriedRun, TestResult } from '../../runner/index.ts';
-import { countEnds, groupCausesByHosts, listAlertCauses } from '../data/causes.ts';
+import { countEnds, listAlertCauses } from '../data/causes.ts';
 import type { PageSummary } from '../data/page-summary.ts';
 import { testLabels } from '../labels/tests.ts';
 import { useLabels, type Wording } from '../labels/translate.ts';
@@ -8,7 +8,7 @@ import { dayInWords } from './date.ts';
 import { durationFromMs } from './duration.ts';
 import { inList } from './list.ts';
 
-interface Setting {
+export interface Setting {
   readonly wording: Wording;
   /** The plugin's option `testSystem`. */
   readonly system: string | undefined;
@@ -112,9 +112,7 @@ export function describeFigures(summary: PageSummary, wording: Wording): string 
 /** Returns one sentence for each thing that has changed since the runs, or that they have not tested. */
 export function describeGaps(summary: PageSummary, wording: Wording): readonly string[] {
   const t = useLabels(testLabels, wording);
-  const { file, runs, changes } = summary;
-  const isEditUpheld =
-    !changes.includes('steps') && runs.some(({ editedPages }) => editedPages?.includes(file));
+  const { runs, changes } = summary;
   const counts = [
     ['tests.neverRun', summary.neverRun],
     ['tests.unreached', summary.untested],
@@ -124,9 +122,14 @@ export function describeGaps(summary: PageSummary, wording: Wording): readonly s
   ] as const;
   return [
     changes.length > 0 && describeChanges(summary, wording),
-    isEditUpheld && t('tests.edited'),
+    hasUntestedEdit(summary) && t('tests.edited'),
     ...counts.map(([label, count]) => count > 0 && t(label, { count })),
   ].filter((sentence) => sentence !== false);
+}
+
+/** Returns whether an edit of the page was only checked against the output of its runs. */
+export function hasUntestedEdit({ file, runs, changes }: PageSummary): boolean {
+  return !changes.includes('steps') && runs.some(({ editedPages }) => editedPages?.includes(file));
 }
 
 /** The usual case has a short sentence: the page has passed, and only what it runs has changed. */
@@ -160,44 +163,4 @@ function describeDays(runs: readonly CarriedRun[], wording: Wording): string {
   const days = runs.map(({ startedAt }) => dayInWords(startedAt, wording));
   const [last = '', first = ''] = [days[0], days.at(-1)];
   return first === last ? t('tests.day', { day: first }) : t('tests.days', { first, last });
-}
-
-/** `pages` has one entry for each runbook. */
-export function describeSiteTests(
-  pages: readonly PageSummary[],
-  { wording, system }: Setting,
-): string {
-  const t = useLabels(testLabels, wording);
-  const passed = pages.filter((page) => page.passed > 0 && page.passed === page.tests.length);
-  const outdated = passed.filter(({ verdict }) => verdict === 'outdated').length;
-  const changed = passed.filter(
-    ({ verdict, changes }) => verdict === 'passed' && changes.length > 0,
-  ).length;
-  const tests = [...new Set(pages.flatMap((page) => page.tests))];
-  return [
-    t('figures.pages', {
-      count: pages.length,
-      passed: passed.length,
-      system: system ?? t('tests.system'),
-    }),
-    outdated > 0 && t('figures.edited', { count: outdated }),
-    changed > 0 &&
-      t(changed === passed.length ? 'figures.allChanged' : 'figures.changed', { count: changed }),
-    ...describeScenarios(tests, wording),
-  ]
-    .filter(Boolean)
-    .join(' ');
-}
-
-/** Each kind of host has its own sentence, the most frequent first, because the others often repeat its faults. */
-function describeScenarios(tests: readonly TestResult[], wording: Wording): readonly string[] {
-  const t = useLabels(testLabels, wording);
-  return groupCausesByHosts(tests).map(({ hosts, causes }, index) => {
-    const where = describeHosts([{ hosts }], wording);
-    return t(index === 0 ? 'figures.scenarios' : 'figures.further', {
-      count: causes.length,
-      hosts: where && ` ${where}`,
-      ends: countEnds(causes, wording),
-    });
-  });
 }

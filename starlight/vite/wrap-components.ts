@@ -13,7 +13,7 @@ interface Resolver {
 
 /** A plugin for Vite. */
 export function wrapComponents({ everyPage, search, offline }: Options) {
-  const names = ['MarkdownContent', 'PageTitle'];
+  const names = ['MarkdownContent', 'PageTitle', 'TableOfContents'];
   if (offline) names.push('Banner');
   if (everyPage || search) names.push('Search');
   return {

@@ -3,9 +3,10 @@
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { readPaste } from '../../runner/incident/log/pasted-output.ts';
+import { commandEnd, wrapForPsql } from '../../runner/incident/log/psql-command.ts';
 import { waitUntil } from '../../scripts/processes/wait-until.ts';
 import { createReader } from '../runner/incident/reader.ts';
-import { block } from '../support/judge-page.ts';
+import { block, stepsOf } from '../support/judge-page.ts';
 import { needsPrograms } from '../support/needs.ts';
 import { needsPostgresql, type Postgresql, startPostgresql } from '../support/postgresql.ts';
 import { scratchFolder } from '../support/scratch.ts';
@@ -205,6 +206,36 @@ describe('in psql', { ...needsPrograms('tmux'), ...needsPostgresql }, () => {
     await session.clear();
     const edited = await session.enter(filled.replace('db-a', 'db-c'), '(0 rows)');
     expect(await paste(edited)).toBe('other-command');
+  });
+
+  test('the text for an open psql is judged by its result, and commits nothing after an error', async () => {
+    const options = ['-X', '--set=ON_ERROR_ROLLBACK=on'];
+    const session = await openSession(['psql', ...options], server.env, /postgres=#$/);
+    const copy = (step: string): string =>
+      stepsOf(step)
+        .flatMap((each) => wrapForPsql(each) ?? [])
+        .join('\n');
+    const query = block(
+      'sql name=it risk=read-only',
+      "SELECT state\nFROM jobs WHERE state = 'stuck'",
+    );
+    const change = block('sql name=it risk=mutating', 'DELETE FROM jobs;\nSELECT 1 / 0;');
+    for (const way of ['typed', 'pasted'] as const) {
+      const text = await session.enter(copy(query), '(0 rows)', way);
+      expect(await begin(query + table).paste(text), text).toBe('`(0 rows)`');
+      await session.clear();
+      const ended = query.replace("'stuck'", "'stuck';");
+      const second = await session.enter(
+        copy(ended),
+        way === 'typed' ? commandEnd : '(0 rows)',
+        way,
+      );
+      expect(await begin(ended + table).paste(second), second).toBe('`(0 rows)`');
+      await session.clear();
+      await session.enter(copy(change), way === 'typed' ? commandEnd : 'by zero', way);
+      await session.enter("SELECT count(*) || ' left' FROM jobs;", '1 left\n(1 row)');
+      await session.clear();
+    }
   });
 
   test('a notice is no part of the result, and a row or a forbidden line still sees it', async () => {

@@ -37,7 +37,7 @@ async function showPage(root: string, file: string, text?: string) {
     verdict: summary.verdict,
     words: describePageTests(summary, { wording: english, system: undefined }),
     examples: Object.fromEntries(
-      [...stepExamples(summary)].map(([id, { output }]) => [id, output]),
+      [...stepExamples(summary, runbook)].map(([id, { output }]) => [id, output]),
     ),
     failures: summary.failures,
   };

@@ -86,9 +86,9 @@ export function cautions({ usedAfterLoss, mayFail, nodes }: Projection): readonl
         ]
       : [];
   });
-  return mayFail > 0
-    ? tight
-    : [...tight, `with ${nodes} nodes, none may fail: the others would not be a majority`];
+  if (mayFail > 0) return tight;
+  if (nodes === 1) return [...tight, 'with 1 node, its failure stops the cluster'];
+  return [...tight, `with ${nodes} nodes, none may fail: the others would not be a majority`];
 }
 
 /** Tolerance, so that a floating-point rounding error does not add a node. */

@@ -83,7 +83,7 @@ function assignValue(need: Need, value: string | undefined): readonly string[] {
  * Replaces `\getenv` with a value that the page knows, because the environment does not reach a psql behind `ssh`. A
  * value with a line break would leave its quotes.
  */
-function setInPsql(line: string, needs: readonly Need[], values: Values): string {
+export function setInPsql(line: string, needs: readonly Need[], values: Values): string {
   const need = needs.find(({ name }) => line.endsWith(` ${name} ${name}`));
   const value = need && !need.isSetInShell && values[need.name];
   return value && /^.*$/.test(value)

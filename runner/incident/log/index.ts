@@ -39,6 +39,7 @@ export { findResult, type Offer, offerStep } from './offer.ts';
 export { findCleanup, findHoldAhead, findReturn, listAwaited, listSubjects } from './outlook.ts';
 export { findMissingProgram } from './pasted-output.ts';
 export { writeLog } from './post-mortem.ts';
+export { commandEnd, listPsqlValues, wrapForPsql } from './psql-command.ts';
 export { Replay } from './replay.ts';
 export { omitSecrets, shareIncident } from './share.ts';
 export { findSuggestedChoice, omitAnswers } from './suggestions.ts';

@@ -3,6 +3,7 @@ import { usesPsql } from '../../judge/notices.ts';
 import type { Step } from '../../model/runbook.ts';
 import { listScriptLines, type Script, type ScriptLine } from './echo.ts';
 import type { Offer } from './offer.ts';
+import { type PsqlStep, wrapForPsql } from './psql-command.ts';
 import { isComplete, readTranscript, type Transcript, type Turn } from './transcript.ts';
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: a color code begins with the escape character
@@ -34,18 +35,26 @@ export interface Paste {
  */
 export function readPaste(
   pasted: string,
-  steps: readonly Pick<Step, 'code' | 'language'>[],
+  steps: readonly (PsqlStep & Pick<Step, 'language'>)[],
   offer: Pick<Offer, 'command' | 'values'>,
 ): Paste {
   const text = pasted.replaceAll(colorCode, '').replaceAll(/\r\n?/g, '\n');
   const lines = text.trimEnd().split('\n');
-  const pastes = listScripts(steps, offer).map((spelling) => {
+  const read = (spelling: Script): Paste => {
     const script = listScriptLines(spelling);
     const transcript = readTranscript(trimEnds(lines), script, steps.some(usesPsql));
     return findOutput(transcript, script, /\n\s*$/.test(text));
-  });
-  const [copied, ...others] = pastes as [Paste, ...Paste[]];
+  };
+  // The text for an open psql has lines around the code, which would otherwise count as other commands.
+  const inPsql = steps.flatMap(listPsqlScripts).map(read)[0];
+  if (inPsql?.isWhole) return inPsql;
+  const [copied, ...others] = listScripts(steps, offer).map(read) as [Paste, ...Paste[]];
   return copied.runs > 0 ? copied : (others.find(({ runs }) => runs > 0) ?? copied);
+}
+
+function listPsqlScripts(step: PsqlStep): readonly Script[] {
+  const lines = wrapForPsql(step);
+  return lines ? [{ above: [lines[0]], code: lines[1].split('\n'), below: [lines[2]] }] : [];
 }
 
 function trimEnds(lines: readonly string[]): readonly string[] {

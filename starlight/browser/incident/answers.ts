@@ -44,12 +44,13 @@ export function startAnswers(view: StepView): void {
     ({ detail }) => detail < 2 && takeClick(view, controls, undefined),
   );
   for (const row of rows) row.addEventListener('click', (event) => takeRow(view, row, event));
-  group.querySelector('.is-command .copy button')?.addEventListener('click', () => {
-    const { text, missing } = view.offer.command;
-    // The button's own listener must read the command first.
-    if (missing.length === 0)
-      setTimeout(() => session.append(file, { kind: 'copy', file, step: id, command: text }));
-  });
+  for (const button of all(group, '.is-command .copy button'))
+    button.addEventListener('click', () => {
+      const { text, missing } = view.offer.command;
+      // The button's own listener must read the command first.
+      if (missing.length === 0)
+        setTimeout(() => session.append(file, { kind: 'copy', file, step: id, command: text }));
+    });
   // A question is about the output that it has followed.
   controls.querySelector('.paste')?.addEventListener('input', removeQuestions);
   let wasNext = false;

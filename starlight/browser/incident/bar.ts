@@ -13,12 +13,14 @@ import { drawLog } from './log-view.ts';
 import { describeNext } from './next.ts';
 import { createResumeButton, nameIncident } from './open.ts';
 import { createLogForms } from './people.ts';
+import { describeProgress } from './progress.ts';
 import type { Session } from './session.ts';
 import { isOpen, listIncidents } from './store.ts';
 import { t } from './text.ts';
 
 export function startBar(session: Session): void {
   const name = element('span', { className: 'incident-name' });
+  const progress = element('span', { className: 'incident-progress' });
   const next = element('span', { className: 'incident-next' });
   const notice = element('span', { className: 'incident-notice', role: 'status' });
   const other = element('span', { className: 'incident-notice' });
@@ -28,7 +30,7 @@ export function startBar(session: Session): void {
     { className: 'incident not-content print:hidden', ariaLabel: t('incident.name') },
     notice,
     other,
-    name,
+    element('span', { className: 'incident-place' }, progress, name),
     element('span', {}, next, ' ', createFirstCommand(session)),
     log,
   );
@@ -49,6 +51,7 @@ export function startBar(session: Session): void {
     name.textContent = replay
       ? [...new Set([nameIncident(session, replay.incident), ...listSubjects(replay)])].join(' · ')
       : '';
+    progress.textContent = describeProgress(session);
     setChildren(next, ...(replay ? describeNext(session, replay) : []));
     log.hidden = !replay;
     bar.hidden = !replay && !notice.textContent && !other.textContent;

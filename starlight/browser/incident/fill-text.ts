@@ -1,6 +1,7 @@
 // Puts a step's values into its text: an instruction for a person, the expected output, and the rows.
 import { fillVariables } from '../../../runner/incident/log/index.ts';
 import { all } from '../dom.ts';
+import { nameVariable } from './next.ts';
 import type { StepView } from './step-view.ts';
 
 export function startFilling(view: StepView): void {
@@ -16,7 +17,7 @@ export function startFilling(view: StepView): void {
     if (isInstruction) group.querySelector('.copy button')?.setAttribute('data-code', command.text);
     for (const mark of marks) {
       const name = mark.getAttribute('data-value-of') ?? '';
-      mark.textContent = values[name] ?? name;
+      mark.textContent = values[name] ?? nameVariable(name);
       mark.classList.toggle('is-filled', name in values);
     }
   });

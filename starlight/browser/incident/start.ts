@@ -14,12 +14,14 @@ import { startLoop, startRemedyEnd } from './blocks.ts';
 import { startDemo } from './demo.ts';
 import { startFilling } from './fill-text.ts';
 import { startGuideButton } from './guide-button.ts';
-import { startNamedFields } from './named-fields.ts';
 import { pinTarget, revealTarget, startNavigation } from './navigation.ts';
 import { openIncident, startChooser } from './open.ts';
 import { startSecondPerson } from './people.ts';
+import { showProgress } from './progress.ts';
 import { showResult } from './result.ts';
 import { Session } from './session.ts';
+import { fillInSilence } from './silence.ts';
+import { startSql } from './sql.ts';
 import { StepView } from './step-view.ts';
 import { removeOldIncidents } from './store.ts';
 import { watchWarnings } from './warnings.ts';
@@ -37,6 +39,7 @@ export async function startIncident(
     startInlineCommands(page);
     startDashboardLinks(page);
     showOldChecks(page.root);
+    fillInSilence(page.root, page.link.labels);
   }
   const session = new Session(new SiteLibrary(published), pages);
   // A row of an older page may mean something else by now.
@@ -75,22 +78,26 @@ function followPage(session: Session, page: RunbookPage): void {
     startBasis(view);
     startSecondPerson(view);
     startFilling(view);
+    startSql(view);
     page.watch(() => showResult(view));
   }
   for (const block of all(root, '[data-loop]')) startLoop(block, views);
   for (const end of all(root, '.remedy-end')) startRemedyEnd(end, views);
   const demo = root.querySelector<HTMLElement>('[data-demo]');
   if (demo) startDemo(demo, views);
-  startNamedFields(page);
   startChooser(session, page);
   startGuideButton(page);
   page.watch(() => hideOtherTabs(root));
+  page.watch(() => showProgress(session, page));
   session.watch(() => {
     const { alert, file = page.file } = session.current?.incident ?? {};
     // A page that another one has led to must not look as if its own alert had fired.
     for (const each of all(root, '.alerts [data-alert]'))
       each.hidden = alert ? each.dataset['alert'] !== alert : file !== page.file;
-    if (session.current?.incident.file === page.file) fillInAlert(root, session.current.incident);
+    if (session.current?.incident.file === page.file) {
+      fillInAlert(root, session.current.incident);
+      fillInSilence(root, session.current.incident.labels);
+    }
     page.refresh();
   });
 }

@@ -11,11 +11,11 @@ import { summarizePage } from '../../../starlight/data/page-summary.ts';
 import { publishResults } from '../../../starlight/data/published-output.ts';
 import { judgeSteps } from '../../../starlight/data/step-results.ts';
 import { english } from '../../../starlight/labels/translate.ts';
+import { drawSiteFigures } from '../../../starlight/text/site-figures.ts';
 import {
   describeFigures,
   describeHistory,
   describePageTests,
-  describeSiteTests,
 } from '../../../starlight/text/test-summary.ts';
 import { disk } from '../support/guest-project.ts';
 
@@ -128,11 +128,14 @@ test('the row, the page and the site count each test once, and on each kind of h
       'The last run was at commit 9357040e, with release 0.4.0 of the runner. Programs have changed since. ' +
       'In the last runs, 2 of 2 tests passed, in 2 min. Of these, 2 are causes of its alert: 2 fixed.',
   );
-  expect(describeSiteTests([summary, summarizePage([result([pass])], page)], setting)).toBe(
-    'Of 2 runbooks, 2 passed their last tests, which ran against a test system. ' +
-      'For 1 of them, programs or other inputs have changed since. ' +
-      'So far, 3 scenarios have run: 3 fixed. Also, one has run on Debian machines: 1 fixed.',
-  );
+  const figures = drawSiteFigures([summary, summarizePage([result([pass])], page)], setting);
+  expect(figures.split('</li>').map((item) => item.replaceAll(/<.*?>/g, ''))).toEqual([
+    '2 of 2 runbooks passed their last tests They ran against a test system. ' +
+      'For 1 of them, programs or other inputs have changed since.',
+    '3 scenarios ran 3 fixed.',
+    '1 scenario ran on Debian machines 1 fixed.',
+    '',
+  ]);
 });
 
 test('a page that passes again says when it last failed, and which of its tests is flaky', () => {

@@ -25,6 +25,13 @@ test('the form and the command compute the same', async ({ page }) => {
   }
 });
 
+test('the answer begins with the overload after the loss of a node', async ({ page }) => {
+  await page.goto('/operations/capacity-planning/calculator/');
+  await page.getByLabel('CPU, %').fill('69');
+  await page.getByLabel('Planned load').fill('1');
+  await expect(page.locator('[data-capacity="headline"]')).toHaveText(/^With one of 3 .* 103\.5 %/);
+});
+
 test('an invalid figure takes the old answer away', async ({ page }) => {
   await page.goto('/operations/capacity-planning/calculator/');
   await page.getByLabel('Disk, %').fill('140');

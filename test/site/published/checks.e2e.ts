@@ -102,7 +102,7 @@ test('a destructive step shows its values, and the lines that have led there', a
 
 test('a moment that does not exist, or has no zone, is refused in its field', async ({ page }) => {
   await new Operator(page).open(restore);
-  const field = page.locator('.facts .value:has([name=TARGET])');
+  const field = page.locator('.value:has([name=TARGET]):visible').first();
   for (const value of ['2027-13-45 99:99 UTC', '2026-01-05 09:59']) {
     await field.locator('input').fill(value);
     await expect(field).toContainText('a date and a time that exist, with a time zone');

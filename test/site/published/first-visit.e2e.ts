@@ -11,9 +11,9 @@ test('the home page has the figures of the status page, and names the stand-in',
 }) => {
   await page.goto('/');
   const figures = await page.locator('.site-figures').innerText();
-  expect(figures).toMatch(/^Of \d+ runbooks, \d+ passed .* a stand-in for Engram/);
+  expect(figures).toMatch(/^\d+ of \d+\s+runbooks passed .* a stand-in for Engram/s);
   await page.goto('/status/');
-  await expect(page.locator('main')).toContainText(figures);
+  expect(await page.locator('.site-figures').innerText()).toBe(figures);
 });
 
 test('both pages count every scenario on machines once, and have one figure for unseen causes', async ({
@@ -28,15 +28,44 @@ test('both pages count every scenario on machines once, and have one figure for 
   for (const path of ['/', '/status/']) {
     await page.goto(path);
     const text = await page.locator('main').innerText();
-    const [figures = ''] =
-      /So far, \d+ scenarios have run on Debian machines: [^.]*/.exec(text) ?? [];
+    const [figures = ''] = /\d+\s+scenarios ran on Debian machines[^.]*/.exec(text) ?? [];
     const addUp = (pattern: RegExp) =>
       (figures.match(pattern) ?? []).reduce((sum, count) => sum + Number(count), 0);
-    expect(addUp(/\d+(?= (?:scenarios )?ha(?:ve|s) run on)/g), figures).toBe(recorded);
+    expect(addUp(/\d+(?=\s+scenarios ran on)/g), figures).toBe(recorded);
     expect(addUp(/\d+(?= fixed| kept the clients| handed to)/g), figures).toBe(recorded);
     unseen.add(await page.locator('#unseen-causes + p').innerText());
   }
   expect(unseen.size).toBe(1);
+});
+
+test('the README has the figures of the site', async ({ page }) => {
+  await page.goto('/status/');
+  const text = await page.locator('main').innerText();
+  const [, all, fixed, served, handed] =
+    /(\d+)\s+scenarios ran on Debian machines\s+(\d+) fixed, (\d+) kept .*?(\d+) handed/.exec(
+      text,
+    ) ?? [];
+  const [, onKubernetes] = /(\d+)\s+scenarios ran on Kubernetes/.exec(text) ?? [];
+  const [, shown, incidents] = /Causes on the first screen: (\d+) of (\d+)/.exec(text) ?? [];
+  const readme = readFileSync('README.md', 'utf8');
+  expect(readme).toContain(
+    `All ${all} scenarios on machines and all ${onKubernetes} on Kubernetes`,
+  );
+  expect(readme).toContain(
+    `in ${fixed}, keeps the clients served in ${served}, and in ${handed} shows`,
+  );
+  expect(readme).toContain(`in ${shown} of the ${incidents} scenarios`);
+});
+
+test('the status page groups the runbooks as the sidebar does, and has the history of each test', async ({
+  page,
+}) => {
+  await page.goto('/status/');
+  const group = page.locator('h2:text-is("Nodes and access") + .status-pages');
+  // The sidebar has this page in another group than its folder would give it.
+  const row = group.locator('> li', { hasText: 'Fix a node that cannot join' });
+  await row.locator('summary').click();
+  await expect(row.getByRole('img', { name: /^passed, \d+ \w+ \d{4}/ }).first()).toBeVisible();
 });
 
 test('no column of the status page is empty', async ({ page }) => {
@@ -76,12 +105,11 @@ test('a visitor follows the real page through a recorded incident, which leaves 
 test('a procedure shows only the fields of its platform', async ({ page }) => {
   await page.goto('/operations/rolling-upgrades/rolling-upgrade/');
   // The opening asks for BACKUPS, so it is not folded away.
-  await expect(page.locator('#value-BACKUPS')).toBeVisible();
+  await expect(page.locator('#step-plan-upgrade').getByLabel('BACKUPS')).toBeVisible();
   await expect(page.getByText('Change the defaults')).toBeHidden();
-  await expect(page.getByLabel('MANIFESTS', { exact: true })).toBeHidden();
+  await expect(page.locator('input[name=MANIFESTS]')).toBeHidden();
   await page.getByRole('tab', { name: 'Kubernetes' }).first().click();
-  await page.getByText('Change the defaults').click();
-  await expect(page.getByLabel('MANIFESTS', { exact: true })).toBeVisible();
+  await expect(page.locator('input[name=MANIFESTS]')).toBeVisible();
 });
 
 test('on an alert’s page, a value that the text names has its field there', async ({ page }) => {

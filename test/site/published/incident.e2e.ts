@@ -21,7 +21,7 @@ test('the node of the alert stands in every command that needs it, seen and copi
 }) => {
   await reader.goto('/operations/runbooks/engram-node-down?node=node-2');
   await reader.waitForURL(`${page}?node=node-2`);
-  await expect(reader.locator('.facts').getByLabel(/\bNODE\b/)).toHaveValue('node-2');
+  await expect(reader.locator('#step-diagnose').getByLabel(/\bNODE\b/)).toHaveValue('node-2');
   await expect(reader.locator(`${command} .value-line`)).toHaveText('export NODE=node-2');
   await reader.locator(`${command} .copy button`).click();
   expect(await reader.evaluate(() => navigator.clipboard.readText())).toMatch(
@@ -32,12 +32,12 @@ test('the node of the alert stands in every command that needs it, seen and copi
 test('a value typed by hand is taken if it can be one', async ({ page: reader }) => {
   await reader.goto(page);
   await reader
-    .locator('.facts')
+    .locator('#step-diagnose')
     .getByLabel(/\bNODE\b/)
     .fill('node-3');
   await expect(reader.locator(`${command} .value-line`)).toHaveText('export NODE=node-3');
   await reader
-    .locator('.facts')
+    .locator('#step-diagnose')
     .getByLabel(/\bNODE\b/)
     .fill('node 3; reboot');
   await expect(reader.locator('.value-line')).toHaveCount(0);
@@ -51,13 +51,13 @@ test('a link whose label is refused says why, and shows nothing of the incident 
     'Somebody stopped or disabled the service. It did not crash.',
   );
   await reader.goto(`${page}?node=db_7`);
-  const refusal = reader.locator('.facts .value:has([name=NODE]) .value-refused');
+  const refusal = reader.locator('#step-diagnose .value:has([name=NODE]) .value-refused');
   await expect(refusal).toContainText('“db_7” was not filled in: it must look like db-a');
-  await expect(reader.locator('.facts').getByLabel(/\bNODE\b/)).toHaveValue('');
+  await expect(reader.locator('#step-diagnose').getByLabel(/\bNODE\b/)).toHaveValue('');
   await expect(reader.locator('.value-line')).toHaveCount(0);
   await expect(reader.locator('.own-output samp')).toHaveCount(0);
   await reader
-    .locator('.facts')
+    .locator('#step-diagnose')
     .getByLabel(/\bNODE\b/)
     .fill('db-7');
   await expect(refusal).toBeHidden();
@@ -143,6 +143,8 @@ test('on a phone, a step far down has its fields when the reader gets there', as
   await expect(step.locator('.paste')).toBeAttached();
   await expect(step.locator('textarea')).toHaveCount(0);
   await step.scrollIntoViewIfNeeded();
+  // The first step has this field, and a later one repeats it for a reader who turns to it.
+  await step.getByRole('button', { name: 'Copy to clipboard' }).click();
   await step.getByLabel(/\bNODE\b/).fill('db-9');
   await expect(await paste(page, 'add-node', 'db-9 has 6 copies, primary of 2')).toContainText(
     'Next:',

@@ -39,7 +39,7 @@ test('the file with all runbooks works on its own', async ({ page }) => {
   await expect(page.locator('#cluster-management-unplanned-node-failure')).toBeInViewport();
   const article = page.locator('#cluster-management-unplanned-node-failure');
   await article
-    .locator('.facts')
+    .locator('[data-steps=diagnose]')
     .getByLabel(/\bNODE\b/)
     .fill('db-7');
   await expect(article.locator('.value-line').first()).toHaveText('export NODE=db-7');
@@ -92,4 +92,20 @@ test('the saved copy has the pages that a runbook links to', async ({ page, cont
     return paths.filter((_, index) => answers[index]?.status === 'rejected');
   });
   expect(missing).toEqual([]);
+});
+
+test('without a network, a page that is not saved says so', async ({ page }) => {
+  const host = await staticHost(`${project}/dist`);
+  try {
+    await page.goto(`${host.url}/`);
+    await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+    host.fail('resets');
+    await page.goto(`${host.url}/reference/lab-file/`);
+    await expect(page.getByRole('heading')).toHaveText('This page is not in your saved copy');
+    await page.getByRole('link').click();
+    await page.locator('main').getByRole('link', { name: 'Try an incident' }).click();
+    await expect(page.getByText('This is a recording.')).toBeVisible();
+  } finally {
+    host.stop();
+  }
 });

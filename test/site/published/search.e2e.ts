@@ -24,6 +24,8 @@ for (const [words, first] of [
     '[FIRING:1] EngramNodeDown (production warning) disk full? replication lag, see the dashboard',
     title,
   ],
+  ['offline', 'Follow a runbook'],
+  ['which ports to open in the firewall', 'A healthy host'],
   ['under_replicated', 'Create the missing copies'],
 ] as const) {
   test(`a search for ${words} finds “${first}” first`, async ({ page }) => {
@@ -46,6 +48,18 @@ for (const words of ['replication/repair', 'node failure']) {
     expect(titles.slice(0, 5).map((text) => text.trim())).toContain(title);
   });
 }
+
+test('a message leads to the runbooks whose Troubleshooting tables explain it', async ({
+  page,
+}) => {
+  await page.goto('/');
+  await search(page, 'did not export');
+  const results = page.locator('.pagefind-ui__result-title:not(.pagefind-ui__result-nested *)');
+  // The table of the nightly backup has it too.
+  await expect(results.nth(1)).toBeVisible();
+  const titles = (await results.allTextContents()).map((text) => text.trim());
+  expect(titles.slice(0, 2)).toContain('Upgrade a cluster node by node');
+});
 
 test('the result of a search by alert name opens the runbook', async ({ page }) => {
   await page.goto('/');

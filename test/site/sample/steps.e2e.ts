@@ -130,11 +130,11 @@ test('every block that says what must come out stands below its command with its
     'Standard error',
     'Regular expression that the standard error matches',
   ]);
-  // A field that has a default comes last.
-  await expect(page.locator('.facts .value label')).toHaveText(['NODE', 'TOKEN', 'CODE']);
+  // The field that has a default is folded at the top, and the others are in the first step.
+  await expect(page.locator('.value:not(.is-added) var')).toHaveText(['CODE', 'NODE', 'TOKEN']);
   await expect(page.locator('.value-about code:last-child')).toHaveText([
+    '007',
     'node-1',
     'abcdef',
-    '007',
   ]);
 });

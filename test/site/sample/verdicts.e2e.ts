@@ -65,14 +65,14 @@ test('the status page begins with the pages that need work, and says what is wro
   page,
 }) => {
   await page.goto('/status/');
-  const rows = page.locator('.status-pages tbody tr');
+  const rows = page.locator('#attention + .status-pages > li');
   await expect(rows.locator('.badge')).toHaveText([
     'failed',
     'could not judge',
     'outdated',
     ...Array(5).fill('never run'),
-    'passed',
   ]);
+  await expect(page.locator('.status-title').last()).toHaveAttribute('data-verdict', 'passed');
   await expect(rows.nth(2)).toContainText(/changes to its steps.*\d+ \w+ \d{4}/s);
   await rows.first().locator('.test-failure a').click();
   await expect(page.locator('#step-second')).toBeInViewport();
@@ -98,7 +98,7 @@ test('on a phone, the status page shows each verdict without scrolling sideways'
 }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await page.goto('/status/');
-  const table = page.locator('.status-pages');
+  const table = page.locator('.status-pages').first();
   expect(await table.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
 });
 

@@ -39,8 +39,12 @@ export class Operator {
       await tabs.getByRole('tab', { name: label, exact: true }).click();
       return;
     }
-    const field = this.page.getByLabel(name, { exact: true }).first();
-    if (await field.isHidden()) await this.page.getByText('Change the defaults').click();
+    // The field stands where the value is first needed, which may be in a folded section.
+    const field = this.page
+      .locator(`.value:not(.is-added, [data-tab][hidden] *) input[name="${name}"]`)
+      .first();
+    const folds = field.locator('xpath=ancestor::details[not(@open)]/summary');
+    while ((await folds.count()) > 0) await folds.first().press('Enter');
     await field.fill(value);
     await field.blur();
   }

@@ -1,0 +1,76 @@
+// Marks in the list of steps which ones are done, and says where the reader is.
+import { isDone, type PlacedStep, type Replay } from '../../../runner/incident/log/index.ts';
+import { all } from '../dom.ts';
+import type { RunbookPage } from '../page.ts';
+import type { Session } from './session.ts';
+import { t } from './text.ts';
+
+export function showProgress({ current: replay }: Session, page: RunbookPage): void {
+  for (const list of all(page.root, '.stages')) {
+    const stages = listStages(list, page);
+    const now = findCurrent(stages, replay, page);
+    for (const stage of stages) {
+      const state = findState(stage, stage === now, replay, page);
+      stage.className = state ? `is-${state}` : '';
+      stage.querySelector('a')?.setAttribute('title', state ? t(`progress.${state}`) : '');
+    }
+  }
+}
+
+function findState(
+  stage: HTMLElement,
+  isNow: boolean,
+  replay: Replay | undefined,
+  page: RunbookPage,
+): 'now' | 'done' | 'failed' | undefined {
+  const last = replay?.visits.findLast(
+    (visit) => visit.entry.kind === 'result' && isIn(stage, visit, page),
+  );
+  if (last && !isDone(last)) return 'failed';
+  return isNow ? 'now' : last && 'done';
+}
+
+/** Returns `Step 2 of 4`, or nothing if the reader is not on the way through a page of this document. */
+export function describeProgress({ current: replay, pages }: Session): string {
+  for (const page of pages) {
+    const list = page.root.querySelector('.stages');
+    const stages = list ? listStages(list, page) : [];
+    const now = findCurrent(stages, replay, page);
+    const counted = stages.filter((stage) => !stage.hasAttribute('data-preparation'));
+    const at = now ? counted.indexOf(now) + 1 : 0;
+    if (at > 0) return t('progress.step', { at, of: counted.length });
+  }
+  return '';
+}
+
+/** Hides the stages that belong to other tabs, and returns the rest. */
+function listStages(list: Element, { root }: RunbookPage): readonly HTMLElement[] {
+  const stages = all(list, '[data-stage]');
+  for (const stage of stages) {
+    const ids = readIds(stage);
+    const isAway = (id: string) => root.querySelector(`[data-tab][hidden] [data-steps~="${id}"]`);
+    stage.hidden = ids.length > 0 && ids.every(isAway);
+  }
+  return stages.filter(({ hidden }) => !hidden);
+}
+
+/** During a fix, the reader is still at the stage that has led there. */
+function findCurrent(
+  stages: readonly HTMLElement[],
+  replay: Replay | undefined,
+  page: RunbookPage,
+): HTMLElement | undefined {
+  const place = replay?.cursor.position ?? replay?.cursor.halt;
+  if (replay === undefined || place === undefined) return undefined;
+  return [...replay.visits, place]
+    .flatMap((each) => stages.filter((stage) => isIn(stage, each, page)))
+    .at(-1);
+}
+
+function isIn(stage: HTMLElement, { file, step }: PlacedStep, page: RunbookPage): boolean {
+  return file === page.file && readIds(stage).includes(step.id);
+}
+
+function readIds({ dataset }: HTMLElement): readonly string[] {
+  return dataset['stage']?.match(/\S+/g) ?? [];
+}

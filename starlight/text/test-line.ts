@@ -1,0 +1,33 @@
+// What the line below a runbook's title says about its tests. test-summary.ts has the full account. A pure function.
+import { findDatingRun, type PageSummary } from '../data/page-summary.ts';
+import { testLabels } from '../labels/tests.ts';
+import { useLabels } from '../labels/translate.ts';
+import { dayInWords } from './date.ts';
+import { hasUntestedEdit, nameSystem, type Setting } from './test-summary.ts';
+
+const verdictLabels = {
+  passed: 'line.passed',
+  failed: 'line.failed',
+  'could not judge': 'line.error',
+  outdated: 'line.outdated',
+  'partly tested': 'line.partly',
+  'never run': 'line.never',
+} as const;
+
+export function describeTestLine(
+  summary: PageSummary,
+  setting: Setting,
+): Record<'verdict' | 'details', string> {
+  const t = useLabels(testLabels, setting.wording);
+  const { verdict, tests, changes } = summary;
+  const name = t(verdictLabels[verdict]);
+  const run = findDatingRun(summary);
+  if (run === undefined) return { verdict: name, details: '' };
+  const details = t('line.details', {
+    day: dayInWords(run.startedAt, setting.wording),
+    system: setting.system ?? nameSystem(tests, setting),
+  });
+  if (verdict === 'outdated' || hasUntestedEdit(summary))
+    return { verdict: name, details: t('line.edited', { details }) };
+  return { verdict: name, details: changes.length > 0 ? t('line.changed', { details }) : details };
+}
