@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, type Page, type Response } from '@playwright/test';
-import { allSteps } from '../../../runner/index.ts';
+import { allSteps, isQuestion } from '../../../runner/index.ts';
 import { project, publishedRunbooks } from '../support/project.ts';
 import { test } from '../support/reader.ts';
 
@@ -76,14 +76,18 @@ for (const [index, { runbook, url }] of runbooks.entries()) {
     });
 
     await test.step('an expected output stands under every step that has one, without a button', async () => {
-      const expected = steps.filter((step) =>
-        step.expectations.some(({ kind }) => kind !== 'exit-code'),
+      // A question has no output.
+      const expected = steps.filter(
+        (step) => !isQuestion(step) && step.expectations.some(({ kind }) => kind !== 'exit-code'),
       );
       const shown = await page
         .locator('.step:has(.is-expectation)')
         .evaluateAll((groups) => groups.map(({ id }) => id));
       expect(shown).toEqual(expected.map(({ id }) => `step-${id}`));
-      await expect(page.locator('.is-expectation')).toHaveCount(expected.length);
+      const blocks = expected.flatMap((step) =>
+        step.expectations.filter((each) => 'stream' in each),
+      );
+      await expect(page.locator('.is-expectation')).toHaveCount(blocks.length);
       await expect(page.locator('.is-expectation button')).toHaveCount(0);
     });
 
