@@ -19,3 +19,8 @@ export function isOwnPage({
     lists.some((route) => findRoute(settings.layout, route) === path)
   );
 }
+
+export function isStatusPage(id: string): boolean {
+  const [, path] = splitLocale(settings.layout.locales, `/${id}/`);
+  return findRoute(settings.layout, '/status/') === path;
+}

@@ -102,7 +102,8 @@ test('only the links to other applications leave the site', () => {
 
 test('a runbook keeps its punctuation and its first comment', () => {
   expect(read('ops/queue')).toContain('Never use --force');
-  expect(read('ops/queue')).toContain('># /etc/queue.conf<');
+  const line = select('.is-command .ec-line', parseHtml(read('ops/queue')));
+  expect(toHtml(line?.children ?? []).replaceAll(/<.*?>/g, '')).toBe('# /etc/queue.conf');
 });
 
 test('only a runbook is published as Markdown, and no draft', () => {
