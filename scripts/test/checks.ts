@@ -17,8 +17,8 @@ interface Check {
   readonly fix: string;
   /** Needs nothing from the checks before it, so it runs beside them. */
   readonly isIndependent?: true;
-  /** The exit code with which it says that it has neither passed nor failed. Its output is then shown. */
-  readonly undecidedCode?: number;
+  /** The exit code with which it says that it has neither passed nor failed, and what that means for a contributor. */
+  readonly undecided?: { readonly code: number; readonly advice: string };
   /** A program that npm does not install. */
   readonly needs?: string;
 }
@@ -104,7 +104,14 @@ export const checks: readonly Check[] = [
     command: ['runner/bin/runbook', 'judge', 'content'],
     fix: 'in this repository, `npm run verify -- --changed HEAD --budget 5m` runs and records it',
     // An edit that only machines can judge is no mistake. `.ci/run` and the workflows go on to run it.
-    undecidedCode: 3,
+    undecided: {
+      code: 3,
+      advice: [
+        'Some scenarios have not run since a program or a page has changed. That is no failure.',
+        'If you have changed a command or a table of a page, run `sudo npm run verify -- PAGE`.',
+        '`npm run -s runbook -- judge PAGE` says what has changed for one page.',
+      ].join('\n'),
+    },
   },
 ];
 
@@ -134,7 +141,7 @@ export async function runChecks(
 }
 
 async function runCheck(check: Check, log: string): Promise<Count> {
-  const { name, command, listMore, needs, fix, undecidedCode } = check;
+  const { name, command, listMore, needs, fix, undecided } = check;
   const none = { passed: 0, failed: 0, failures: [] };
   if (needs !== undefined && findProgram(needs) === undefined)
     return { ...none, leftOut: [{ file: 'checks', test: name, lacks: needs }] };
@@ -146,8 +153,8 @@ async function runCheck(check: Check, log: string): Promise<Count> {
     stdin: 'ignore',
   });
   appendFileSync(log, `${name}, ${Math.round(durationMs / 1000)} s\n${all}\n\n`);
-  if (failed && undecidedCode !== undefined && exitCode === undecidedCode)
-    return { ...none, undecided: [summary(name, `${all}\n${fix}`)] };
+  if (failed && undecided !== undefined && exitCode === undecided.code)
+    return { ...none, undecided: [summary(name, undecided.advice)] };
   if (failed) return countFailure(name, `${all}\n${fix}`);
   return { ...none, passed: 1 };
 }
