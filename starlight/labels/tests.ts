@@ -42,7 +42,7 @@ export const testLabels = {
   'tests.ownRun': 'the run of the page itself',
   'tests.changes': 'Since a test last ran, there have been changes to {{list}}.',
   'tests.change.steps': 'its steps',
-  'tests.change.page': 'a page that its tests use',
+  'tests.change.page': 'another page of its tests',
   'tests.change.scenario': 'a scenario',
   'tests.change.fixture': 'the setup of the test system',
   'tests.change.config': 'the settings of the tests',

@@ -137,9 +137,15 @@ function describeChanges({ changes }: PageSummary, wording: Wording): string {
   const t = useLabels(testLabels, wording);
   const known = changes.filter((kind) => kind !== 'unknown' && kind !== 'unknown-files');
   if (known.length === 0) return t('tests.unknown');
-  if (known.every((kind) => kind === 'files' || kind === 'runner')) return t('tests.programs');
-  const list = known.map((kind) => t(`tests.change.${kind}`));
+  if (known.every(isOfPrograms)) return t('tests.programs');
+  // Beside an edit of the steps, a change of the programs would only lengthen the sentence.
+  const named = known.includes('steps') ? known.filter((kind) => !isOfPrograms(kind)) : known;
+  const list = named.map((kind) => t(`tests.change.${kind}`));
   return t('tests.changes', { list: inList(list, wording) });
+}
+
+function isOfPrograms(kind: PageSummary['changes'][number]): boolean {
+  return kind === 'files' || kind === 'runner';
 }
 
 const hostKinds = ['machine', 'kubernetes', 'namespace', 'loopback'] as const;

@@ -44,9 +44,10 @@ test('another command, or the end of a diagnosis, does not lead to a rebuild by 
 });
 
 test('a freeze of other nodes is not as expected', async ({ page }) => {
-  await new Operator(page).open(
-    `${majority}?REMAINING=db-a,db-b#save-what-the-remaining-nodes-have`,
-  );
+  const operator = new Operator(page);
+  await operator.open(`${majority}#save-what-the-remaining-nodes-have`);
+  const question = page.locator('#step-name-remaining');
+  await operator.click(undefined, { REMAINING: 'db-a,db-b' }, undefined, question);
   await expect(await paste(page, 'save-remaining', 'Frozen and saved: db-c,db-d')).toContainText(
     'This output is for db-c,db-d, and you have chosen db-a,db-b',
   );

@@ -103,7 +103,7 @@ export class Operator {
     const rows = step.locator('xpath=following::table[1]/tbody/tr[not(@class="is-shared")]');
     const control =
       row === undefined
-        ? step.getByRole('button', { name: /^Done/ })
+        ? step.getByRole('button', { name: /^(Done|Answer)/ })
         : rows
             .nth(via ?? row)
             .locator('a, button')
@@ -118,7 +118,7 @@ export class Operator {
 
   /** Enters the values that a click has asked for. */
   async fillIn(values: Readonly<Record<string, string>>): Promise<void> {
-    const form = this.page.locator('form', { hasText: 'Enter this from your output' });
+    const form = this.page.locator('form', { hasText: /Enter this from your output|Your answer:/ });
     for (const [name, value] of Object.entries(values))
       await form.getByLabel(name, { exact: true }).fill(value);
     if (Object.keys(values).length > 0) await form.getByRole('button').click();
