@@ -15,10 +15,8 @@ test('a change is chosen at its question, and another answer leads elsewhere', a
   await operator.paste('Worth trying: site-d0fb3c');
   await operator.bar.locator('a[href*="#step-"]').click();
   await expect(operator.step).toHaveId('step-choose-change');
-  await page.screenshot({ path: '/tmp/ph1.png' }); //SHOT
 
   await operator.choose(operator.step, 0, undefined);
-  await page.screenshot({ path: '/tmp/ph2.png' }); //SHOT
   await operator.fillIn({ CHANGE: 'site-d0fb3c', NODE: 'db-b' });
   await expect(page).toHaveURL(/take-back-a-change/);
   await expect(page.locator('#step-preview')).toContainText('CHANGE=site-d0fb3c');
@@ -29,7 +27,6 @@ test('a change is chosen at its question, and another answer leads elsewhere', a
   await operator.click(2, { NODE: 'db-b' });
   await operator.click(1);
   await expect(operator.step).toContainText('Is the host or the disk of db-b lost for good?');
-  await page.screenshot({ path: '/tmp/ph3.png' }); //SHOT
   await operator.click(0);
   await expect(operator.step).toHaveId('step-hand-over');
 });
