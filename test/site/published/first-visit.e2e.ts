@@ -63,7 +63,7 @@ test('the status page groups the runbooks as the sidebar does, and has the histo
   await page.goto('/status/');
   const group = page.locator('h2:text-is("Nodes and access") + .status-pages');
   // The sidebar has this page in another group than its folder would give it.
-  const row = group.locator('> li', { hasText: 'Fix a node that cannot join' });
+  const row = group.locator('> li', { hasText: 'Fix a node that cannot start' });
   await row.locator('summary').click();
   await expect(row.getByRole('img', { name: /^passed, \d+ \w+ \d{4}/ }).first()).toBeVisible();
 });

@@ -56,9 +56,10 @@ test('a message leads to the runbooks whose Troubleshooting tables explain it', 
   await search(page, 'did not export');
   const results = page.locator('.pagefind-ui__result-title:not(.pagefind-ui__result-nested *)');
   // The table of the nightly backup has it too.
-  await expect(results.nth(1)).toBeVisible();
-  const titles = (await results.allTextContents()).map((text) => text.trim());
-  expect(titles.slice(0, 2)).toContain('Upgrade a cluster node by node');
+  // A result has dots in place of its title until it has loaded.
+  const readFirstTwo = async () =>
+    (await results.allTextContents()).slice(0, 2).map((text) => text.trim());
+  await expect.poll(readFirstTwo).toContain('Upgrade a cluster node by node');
 });
 
 test('the result of a search by alert name opens the runbook', async ({ page }) => {
