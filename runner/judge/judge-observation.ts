@@ -35,7 +35,10 @@ export function judgeObservation(
   const { ending } = observation;
   switch (ending.kind) {
     case 'deadline':
-      return withoutComparison('fail', tooLate(ending) + describeAftermath(step));
+      return {
+        ...withoutComparison('fail', tooLate(ending) + describeAftermath(step)),
+        ...(ending.limit === 'attempt' && { isTimedOut: true }),
+      };
     case 'interrupted':
       return withoutComparison('error', 'Interrupted');
     case 'flooded':

@@ -1,6 +1,7 @@
 // Hands output that a person has copied from a terminal to the judge of a run.
 import type { Observation } from '../model/observation.ts';
 import type { Step } from '../model/runbook.ts';
+import type { Mismatch } from '../model/verdict.ts';
 import type { JqAnswer, RunJq } from './jq/jq-question.ts';
 import { judgeObservation } from './judge-observation.ts';
 import { parseJson, toJson } from './matchers/json-value.ts';
@@ -11,6 +12,8 @@ import { separateNotices } from './notices.ts';
 export interface PastedVerdict {
   /** Empty if the output is as expected. */
   readonly problems: readonly string[];
+  /** The expectations that the problems are about, if they are about any. */
+  readonly mismatches?: readonly Mismatch[];
   readonly captured: Variables;
   /** Index of the row of the decision that fits. */
   readonly row?: number | undefined;
@@ -40,7 +43,7 @@ export async function judgePasted(
   const problem = verdict.reason ?? verdict.refusal ?? verdict.noAnswer;
   return problem === undefined
     ? { problems: [], captured: verdict.captured, row: verdict.row }
-    : { problems: [problem], captured: {} };
+    : { problems: [problem], mismatches: verdict.mismatches, captured: {} };
 }
 
 /** Matchers cannot wait, and jq is loaded only for a step that needs it. */

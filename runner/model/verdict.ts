@@ -41,6 +41,8 @@ export interface Verdict {
   readonly refusal?: string | undefined;
   /** The check has said that it could not look. The outcome is then `skip`, and its words are the reason. */
   readonly isUnchecked?: true;
+  /** The step has reached its own `timeout`. */
+  readonly isTimedOut?: true;
   /** The step may have set a secret whose value could not be read, so its output must not be shown. */
   readonly isWithheld?: true;
 }

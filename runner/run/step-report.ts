@@ -41,6 +41,7 @@ export function reportExecution(
     attempts,
     ...(warnings && { warnings }),
     ...(refusal !== undefined && { refusal }),
+    ...(verdict.isTimedOut && { timedOut: true as const }),
     ...(verdict.isUnchecked && { unchecked: true as const }),
     ...reportRow(step, verdict.row),
   };

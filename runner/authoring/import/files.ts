@@ -108,7 +108,10 @@ export function read(file: string, cwd: string): Buffer {
   try {
     return readInput(file, cwd);
   } catch (error) {
-    throw new UserError(`\`${file}\` could not be read (${(error as NodeJS.ErrnoException).code})`);
+    throw new UserError(
+      `\`${file}\` could not be read (${(error as NodeJS.ErrnoException).code})`,
+      'name a file or a folder that exists, and that you may read',
+    );
   }
 }
 

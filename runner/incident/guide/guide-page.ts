@@ -187,14 +187,16 @@ function findEpilogue(
 }
 
 /** The text that the row which said `Stop` links to. */
-function whatToDo({ handOver }: RunbookReport, prose: Prose, look: ScreenStyle): readonly string[] {
-  const { file = '', step, reason } = handOver ?? {};
+function whatToDo(
+  { handOver, steps }: RunbookReport,
+  prose: Prose,
+  look: ScreenStyle,
+): readonly string[] {
+  const { file = '', step } = handOver ?? {};
   const rows = allSteps(prose.page(file)).find(({ id }) => id === step)?.decision?.rows ?? [];
-  return prose.escalation(
-    file,
-    rows.find(({ title }) => title === reason || reason?.endsWith(`: ${title}`)),
-    look,
-  );
+  const taken = steps.findLast((each) => each.file === file && each.id === step && each.row)?.row;
+  const row = rows[taken?.index ?? -1];
+  return prose.escalation(file, row?.action === 'stop' ? row : undefined, look);
 }
 
 function lookOf(terminal: Terminal, io: Io): () => ScreenStyle {

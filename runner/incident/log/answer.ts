@@ -90,7 +90,10 @@ export async function answerWithOutput(
     });
   return {
     entries: [...entries, ...(await reuseOutput(replay, entries, output))],
-    problems: explainMismatch(step, paste, isSecret ? {} : values, problems),
+    problems: explainMismatch(step, paste, isSecret ? {} : values, {
+      problems,
+      mismatches: verdict.mismatches ?? [],
+    }),
     secrets: Object.keys(captured).filter((name) => secrets.includes(name)),
   };
 }

@@ -1,4 +1,5 @@
 // Says in a reader's words why pasted output is not as expected. The judge's own messages quote the page's source.
+import type { PastedVerdict } from '../../judge/judge-pasted.ts';
 import { hasWording } from '../../judge/judged-lines.ts';
 import { matchLine } from '../../judge/matchers/match-line.ts';
 import { findRowInLine } from '../../judge/matchers/row-line.ts';
@@ -7,6 +8,7 @@ import { describeCondition } from '../../model/describe-condition.ts';
 import type { Placeholder, TextLine, ValueType } from '../../model/expectation.ts';
 import { operandsOf } from '../../model/placeholders.ts';
 import type { Step } from '../../model/runbook.ts';
+import type { Mismatch } from '../../model/verdict.ts';
 import type { Values } from '../../plan/walk/state.ts';
 import { listPlaceholders } from './captures.ts';
 import type { Paste } from './pasted-output.ts';
@@ -33,12 +35,13 @@ export function explainMismatch(
   step: Step,
   { output, runs, otherCommand }: Paste,
   values: Values,
-  problems: readonly string[],
+  { problems, mismatches }: Required<Pick<PastedVerdict, 'problems' | 'mismatches'>>,
 ): readonly string[] {
   if (problems.length === 0) return [];
   if (runs === 0 && otherCommand !== undefined)
     return [`This is the output of ${quoteValue(otherCommand)}, and not of this step's command`];
-  const reworded = problems.map((problem) => reword(problem, step, values));
+  const messages = mismatches.length > 0 ? mismatches.map(describeMismatch) : problems;
+  const reworded = messages.map((message) => reword(message, step, values));
   const other = findOtherValue(step, output.split('\n'), values);
   if (other === undefined) return reworded;
   // A refusal has a reason of its own, and any other message would only say the same again.
@@ -91,7 +94,14 @@ function openPiece(piece: string | Placeholder, values: Values): string | Placeh
   return { type: values[capture].includes(' ') ? 'any' : 'word', capture, source: piece.source };
 }
 
-/** Replaces the syntax of placeholders, jq filters and regular expressions in a message. */
+/** Returns a sentence without the syntax of jq filters and regular expressions. */
+function describeMismatch({ expectation, message }: Mismatch): string {
+  if (expectation === 'regex') return 'The output does not match the exact condition';
+  if (expectation === 'jq') return 'The output does not pass a filter of the exact condition';
+  return message;
+}
+
+/** Replaces the syntax of placeholders in a message. */
 function reword(message: string, step: Step, values: Values): string {
   const placeholders = listPlaceholders(step);
   const unknown = placeholders
@@ -101,14 +111,7 @@ function reword(message: string, step: Step, values: Values): string {
     );
   if (unknown?.kind === 'variable')
     return `The page needs a value for ${unknown.name} in order to check this output`;
-  const [, found] = /^Unexpected (.*), expected it to match `/s.exec(message) ?? [];
-  if (found !== undefined) return `Unexpected ${found}. Compare it with the exact condition`;
-  if (/^Unexpected .* from jq `/s.test(message))
-    return 'The output does not pass a filter of the exact condition';
-  let text = message.replace(
-    /^The page has no answer to this: no row of its table/,
-    'No row of the table',
-  );
+  let text = message;
   for (const placeholder of placeholders) {
     const value = values[nameCompared(placeholder) ?? '']?.replaceAll('`', "'");
     const alone = value === undefined ? describeValue(placeholder, values) : `\`${value}\``;

@@ -74,6 +74,7 @@ export const stepSchema = z.object({
     .string()
     .describe('The message with which its command declined to act, so that a person took over.')
     .exactOptional(),
+  timedOut: z.literal(true).describe('Present if it reached its own timeout.').exactOptional(),
   unchecked: z
     .literal(true)
     .describe('Present if the check ran, and said that it could not look. Its outcome is skip.')

@@ -34,7 +34,10 @@ export async function loadConfig(
   const path = file === undefined ? findConfig(cwd) : resolve(cwd, file);
   if (path === undefined) return { config: {}, folder: cwd };
   if (file !== undefined && !existsSync(path))
-    throw new UserError(`The config file \`${file}\` (\`--config\`) does not exist`);
+    throw new UserError(
+      `The config file \`${file}\` (\`--config\`) does not exist`,
+      'give its path from the current folder, or leave out `--config` to use the nearest config',
+    );
   const name = file ?? relative(cwd, path);
   const { runbookConfigSchema } = await import('./config-schema.ts');
   const read = runbookConfigSchema.safeParse(await importConfig(path, name, version));

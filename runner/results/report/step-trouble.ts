@@ -138,7 +138,7 @@ function troubleBlocks(report: StepReport, style: Style): readonly Block[] {
   return [
     place,
     lead !== undefined || mismatches.length === 0 ? say(lead ?? troubleMessage(report)) : [],
-    reason?.includes("(the step's `timeout`)") ? wrapText(timeoutHint, width) : [],
+    report.timedOut ? wrapText(timeoutHint, width) : [],
     needsNoTransaction.test(report.stderr ?? '') ? wrapText(transactionHint, width) : [],
     ...mismatches.map((mismatch) => {
       const message = isSaid && mismatch === first ? troubleMessage(report) : messageOf(mismatch);

@@ -30,7 +30,9 @@ describe('the config', () => {
   test('that is named and missing is a usage error', async () => {
     const folder = await scratchFolder({ 'a.md': good });
     const { exitCode, stderr } = await runCli(folder, ['check', '.', '--config', 'none.ts']);
-    expect(stderr).toBe('error: The config file `none.ts` (`--config`) does not exist\n');
+    expect(stderr).toBe(
+      'error: The config file `none.ts` (`--config`) does not exist\nhint: give its path from the current folder, or leave out `--config` to use the nearest config\n',
+    );
     expect(exitCode).toBe(2);
   });
 

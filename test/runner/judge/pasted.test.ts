@@ -22,9 +22,10 @@ test.each([
 ])('pasted output gets the verdict of a run for %j', async (blocks) => {
   for (const stdout of ['3', '7', 'down', '']) {
     const variables = { MOST: '5' };
-    const { reason, captured, row } = judgeBlocks(blocks, { stdout, variables });
+    const { reason, mismatches, captured, row } = judgeBlocks(blocks, { stdout, variables });
     expect(await judgePasted(stepWith(blocks), stdout, variables)).toEqual({
       problems: reason === undefined ? [] : [reason],
+      mismatches: reason === undefined ? undefined : mismatches,
       captured,
       row,
     });

@@ -36,7 +36,7 @@ export async function approveCommand(
       `\`${who}\` has agreed to this step already, and cannot be its second person too`,
       'a colleague runs this command from their own account',
     );
-  const waiting = safeLine(request.who.replace(/^assistant of /, 'The assistant of '));
+  const waiting = safeLine(request.isAssistant ? `The ${request.who}` : request.who);
   const { page, title, step, target, code } = request;
   // Next to the question, where a long step cannot push them off the screen.
   const notes = briefingLines({ values: {}, above: request.above, warnings: request.warnings });
@@ -65,7 +65,7 @@ export async function approveCommand(
   }
   await answerRequest(place, { who, filled });
   await io.stderr.write(
-    `${choices ? 'Answered' : 'Approved'}. ${request.who.startsWith('assistant of ') ? 'Tell the assistant to continue' : 'The run goes on'}.\n`,
+    `${choices ? 'Answered' : 'Approved'}. ${request.isAssistant ? 'Tell the assistant to continue' : 'The run goes on'}.\n`,
   );
   return exitCodes.pass;
 }

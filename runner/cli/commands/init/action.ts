@@ -57,7 +57,11 @@ function writeNew({ path, text }: FirstFile, cwd: string): void {
     const { code } = error as NodeJS.ErrnoException;
     // Another process created the file in the meantime.
     if (code === 'EEXIST' && existsSync(absolute)) throw inTheWay(path);
-    throw new UserError(`\`${path}\` could not be written (${code})`, undefined, { cause: error });
+    throw new UserError(
+      `\`${path}\` could not be written (${code})`,
+      'name a folder in which you may create files, and no file',
+      { cause: error },
+    );
   }
 }
 

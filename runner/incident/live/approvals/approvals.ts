@@ -123,6 +123,7 @@ export class Approvals {
     const each = Object.entries(elements).map(([name, one]) => [name, variables.shown(name, one)]);
     return {
       who: this.operator,
+      isAssistant: this.#request.lead === 'assistant',
       page: file,
       title: plan.route?.pages[file]?.title ?? plan.runbook.title,
       step: step.id,

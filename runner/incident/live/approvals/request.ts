@@ -16,6 +16,8 @@ const choiceSchema = z.object({
 export const requestSchema = z.object({
   /** Who waits, as in `alice` or `assistant of alice`. */
   who: z.string(),
+  /** An assistant leads the run, and has to be told that it may go on. */
+  isAssistant: z.boolean().optional(),
   /** The person who has agreed already, and so cannot be the second one. Absent: anybody may approve. */
   first: z.string().optional(),
   page: z.string(),

@@ -113,7 +113,8 @@ describe('runbook init', () => {
     expect(await runCli(folder, ['init', 'taken/pages'])).toEqual({
       exitCode: 2,
       stdout: '',
-      stderr: 'error: `taken/pages/archive-rotated-logs.md` could not be written (ENOTDIR)\n',
+      stderr:
+        'error: `taken/pages/archive-rotated-logs.md` could not be written (ENOTDIR)\nhint: name a folder in which you may create files, and no file\n',
     });
   });
 });
