@@ -11,7 +11,7 @@ import { print, printJson } from '../../cli/output.ts';
 import type { ConnectOptions } from '../../client/connection.ts';
 import type { Target } from '../../client/targets.ts';
 import { connect } from '../../connect/connect.ts';
-import { judgeTraffic, type Traffic, trafficOf } from './judge.ts';
+import { isLate, judgeTraffic, type Traffic, trafficOf } from './judge.ts';
 import { describeTraffic } from './text.ts';
 
 const question: Question = {
@@ -34,7 +34,7 @@ export async function traffic(
     throw new Failure('could-not', 'No node has answered', { hint: 'run `engram-ops doctor`' });
   const wrong = findRates(looks).flatMap(({ level, kind }) => (level === 'wrong' ? [kind] : []));
   const signs = {
-    isLate: wrong.includes('reads') || wrong.includes('writes'),
+    isLate: isLate(looks),
     isLimited: wrong.includes('refusals'),
   };
   const isTroubled = wrong.length > 0 || judgeTraffic(nodes, signs) !== null;

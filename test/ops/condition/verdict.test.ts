@@ -7,6 +7,7 @@ import type { Look, Reading } from '../../../ops/checks/condition/look.ts';
 import { parseMetrics } from '../../../ops/checks/condition/metrics.ts';
 import { dropRepeats, serviceKinds } from '../../../ops/checks/condition/symptom.ts';
 import { judgeLooks, listGaps, type Question } from '../../../ops/checks/condition/verdict.ts';
+import { isLate } from '../../../ops/commands/traffic/judge.ts';
 
 const ids = ['a', 'b', 'c'];
 
@@ -267,4 +268,16 @@ test('a forgotten node is no suspect, although copies are still listed on it', (
   const { look } = watch(() => ({}));
   const blame = (node: string) => findSuspect([{ kind: 'copies', node, text: '' }], look, []);
   expect([blame('c'), blame('gone')]).toEqual([{ kind: 'running', name: 'c' }, null]);
+});
+
+test('`traffic` gives no all-clear while a slow minute goes on with a few late writes', () => {
+  const story =
+    (lateBefore: number, lateNow: number): Story =>
+    (second, node) => ({
+      writes: 4 * second,
+      late: node === 'a' ? Math.floor(lateNow * second) : 0,
+      recent: { late: lateBefore, failed: 0, clients: [{ requests: 140 }] },
+    });
+  const judge = (before: number, now: number) => isLate(watch(story(before, now)).looks);
+  expect([judge(60, 1.7), judge(0, 1.7), judge(60, 0)]).toEqual([true, false, false]);
 });
