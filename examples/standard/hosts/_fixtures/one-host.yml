@@ -30,5 +30,5 @@ hosts:
 
 ready: |
   curl -fsS "$LAB_HOSTS_WEB" > /dev/null &&
-  curl -fsS monitor:9090/api/v1/targets | jq -e '.data.activeTargets | length == 12 and all(.health == "up")' &&
-  curl -fsS monitor:9093/api/v2/alerts | jq -e 'any(.labels.alertname == "Watchdog")'
+  curl -fsS monitor:9090/api/v1/targets | jq -ne 'input.data.activeTargets | length == 12 and all(.health == "up")' &&
+  curl -fsS monitor:9093/api/v2/alerts | jq -ne 'input | any(.labels.alertname == "Watchdog")'
