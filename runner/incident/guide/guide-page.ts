@@ -187,16 +187,14 @@ function findEpilogue(
 }
 
 /** The text that the row which said `Stop` links to. */
-function whatToDo(
-  { handOver, steps }: RunbookReport,
-  prose: Prose,
-  look: ScreenStyle,
-): readonly string[] {
-  const { file = '', step } = handOver ?? {};
+function whatToDo({ handOver }: RunbookReport, prose: Prose, look: ScreenStyle): readonly string[] {
+  const { file = '', step, reason } = handOver ?? {};
   const rows = allSteps(prose.page(file)).find(({ id }) => id === step)?.decision?.rows ?? [];
-  const taken = steps.findLast((each) => each.file === file && each.id === step && each.row)?.row;
-  const row = rows[taken?.index ?? -1];
-  return prose.escalation(file, row?.action === 'stop' ? row : undefined, look);
+  return prose.escalation(
+    file,
+    rows.find(({ title }) => title === reason || reason?.endsWith(`: ${title}`)),
+    look,
+  );
 }
 
 function lookOf(terminal: Terminal, io: Io): () => ScreenStyle {

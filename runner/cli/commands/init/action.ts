@@ -59,7 +59,7 @@ function writeNew({ path, text }: FirstFile, cwd: string): void {
     if (code === 'EEXIST' && existsSync(absolute)) throw inTheWay(path);
     throw new UserError(
       `\`${path}\` could not be written (${code})`,
-      'name a folder in which you may create files, and no file',
+      'name a folder in which you may create files',
       { cause: error },
     );
   }

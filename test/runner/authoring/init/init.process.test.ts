@@ -114,7 +114,7 @@ describe('runbook init', () => {
       exitCode: 2,
       stdout: '',
       stderr:
-        'error: `taken/pages/archive-rotated-logs.md` could not be written (ENOTDIR)\nhint: name a folder in which you may create files, and no file\n',
+        'error: `taken/pages/archive-rotated-logs.md` could not be written (ENOTDIR)\nhint: name a folder in which you may create files\n',
     });
   });
 });
