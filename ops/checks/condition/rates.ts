@@ -85,6 +85,17 @@ export function findRates(looks: readonly Look[]): readonly Rated[] {
   ];
 }
 
+/**
+ * Returns the rates that show trouble which was just seen. A few late operations may be a busy host. But after a slow
+ * minute, they show that its trouble goes on.
+ */
+export function findLastingRates(looks: readonly Look[]): readonly Rated[] {
+  const { wasSlow } = countLastMinute(looks.at(-1) ?? { readings: [] });
+  return findRates(looks).filter(
+    ({ kind, level }) => level === 'wrong' || (wasSlow && kind in objectives),
+  );
+}
+
 function findFailures(looks: readonly Look[], node: string): readonly Rated[] {
   const all = sumGrowth(looks, (metrics) => sumMetric(metrics, 'engram_operations_total'), node);
   const overloaded = sumGrowth(looks, countShed, node) > 0;

@@ -5,6 +5,7 @@ import { listPauses, requestsMin } from './pauses.ts';
 import {
   countLastMinute,
   countOperations,
+  findLastingRates,
   findRates,
   isMostlyLate,
   sumGrowth,
@@ -84,9 +85,12 @@ export function judgeLooks(
   // A state that has only just begun gets the looks that confirm it.
   const isNew = current.some((one) => countIn(states, one) < looksMin);
   if (isNew && last.at - first.at < 2 * longestSeconds) return undefined;
+  const rates = isStrict
+    ? findLastingRates(looks)
+    : findRates(looks).filter(({ level }) => level === 'wrong');
   return [
     ...latest.flat().filter((one) => isNew || countIn(states, one) >= looksMin),
-    ...(hasRates ? select(findRates(looks)).filter(({ level }) => level === 'wrong') : []),
+    ...(hasRates ? select(rates) : []),
   ];
 }
 

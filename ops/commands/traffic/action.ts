@@ -2,7 +2,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { compareNodes } from '../../checks/comparison/compare.ts';
 import { type Look, takeLook } from '../../checks/condition/look.ts';
-import { findRates } from '../../checks/condition/rates.ts';
+import { findLastingRates } from '../../checks/condition/rates.ts';
 import { judgeLooks, type Question } from '../../checks/condition/verdict.ts';
 import { lookIntervalMs } from '../../checks/condition/watch.ts';
 import { parseDuration } from '../../cli/duration.ts';
@@ -11,7 +11,7 @@ import { print, printJson } from '../../cli/output.ts';
 import type { ConnectOptions } from '../../client/connection.ts';
 import type { Target } from '../../client/targets.ts';
 import { connect } from '../../connect/connect.ts';
-import { isLate, judgeTraffic, type Traffic, trafficOf } from './judge.ts';
+import { judgeTraffic, type Traffic, trafficOf } from './judge.ts';
 import { describeTraffic } from './text.ts';
 
 const question: Question = {
@@ -32,9 +32,9 @@ export async function traffic(
   const { nodes, silent } = measureTraffic(looks);
   if (nodes.length === 0)
     throw new Failure('could-not', 'No node has answered', { hint: 'run `engram-ops doctor`' });
-  const wrong = findRates(looks).flatMap(({ level, kind }) => (level === 'wrong' ? [kind] : []));
+  const wrong = findLastingRates(looks).map(({ kind }) => kind);
   const signs = {
-    isLate: isLate(looks),
+    isLate: wrong.includes('reads') || wrong.includes('writes'),
     isLimited: wrong.includes('refusals'),
   };
   const isTroubled = wrong.length > 0 || judgeTraffic(nodes, signs) !== null;

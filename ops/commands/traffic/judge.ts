@@ -1,9 +1,6 @@
 // What the nodes did between two readings of their metrics, and what stands out. Pure functions.
-
 import type { Outlier } from '../../checks/comparison/outliers.ts';
-import type { Look } from '../../checks/condition/look.ts';
 import { type Metrics, sumMetric } from '../../checks/condition/metrics.ts';
-import { countLastMinute, findRates } from '../../checks/condition/rates.ts';
 
 /** Figures are per second or means; a mean is null without an event. */
 export type Traffic = {
@@ -53,17 +50,6 @@ function sumOf(metrics: Metrics, name: string): number {
     ? sumMetric(metrics, name, { operation: 'query' })
     : 0;
   return sumMetric(metrics, name) - queries;
-}
-
-/**
- * Returns whether operations miss their objective. A few late ones may be a busy host. But after a slow minute, they show
- * that its trouble goes on.
- */
-export function isLate(looks: readonly Look[]): boolean {
-  const { wasSlow } = countLastMinute(looks.at(-1) ?? { readings: [] });
-  return findRates(looks).some(
-    ({ kind, level }) => (kind === 'reads' || kind === 'writes') && (level === 'wrong' || wasSlow),
-  );
 }
 
 /** What means and totals do not show. */

@@ -5,9 +5,9 @@ import { findOutliers } from '../../../ops/checks/comparison/outliers.ts';
 import { findSuspect } from '../../../ops/checks/comparison/suspect.ts';
 import type { Look, Reading } from '../../../ops/checks/condition/look.ts';
 import { parseMetrics } from '../../../ops/checks/condition/metrics.ts';
+import { findLastingRates } from '../../../ops/checks/condition/rates.ts';
 import { dropRepeats, serviceKinds } from '../../../ops/checks/condition/symptom.ts';
 import { judgeLooks, listGaps, type Question } from '../../../ops/checks/condition/verdict.ts';
-import { isLate } from '../../../ops/commands/traffic/judge.ts';
 
 const ids = ['a', 'b', 'c'];
 
@@ -270,7 +270,7 @@ test('a forgotten node is no suspect, although copies are still listed on it', (
   expect([blame('c'), blame('gone')]).toEqual([{ kind: 'running', name: 'c' }, null]);
 });
 
-test('`traffic` gives no all-clear while a slow minute goes on with a few late writes', () => {
+test('trouble that was just seen is not over while a slow minute goes on with a few late writes', () => {
   const story =
     (lateBefore: number, lateNow: number): Story =>
     (second, node) => ({
@@ -278,6 +278,7 @@ test('`traffic` gives no all-clear while a slow minute goes on with a few late w
       late: node === 'a' ? Math.floor(lateNow * second) : 0,
       recent: { late: lateBefore, failed: 0, clients: [{ requests: 140 }] },
     });
-  const judge = (before: number, now: number) => isLate(watch(story(before, now)).looks);
-  expect([judge(60, 1.7), judge(0, 1.7), judge(60, 0)]).toEqual([true, false, false]);
+  const stories = [story(60, 1.7), story(0, 1.7), story(60, 0)];
+  expect(stories.map((each) => findLastingRates(watch(each).looks).length)).toEqual([1, 0, 0]);
+  expect(stories.map((each) => watch(each, 'strict').kinds)).toEqual([['writes'], [], []]);
 });
