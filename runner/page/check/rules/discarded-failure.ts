@@ -45,13 +45,19 @@ export function* unstoppableChange({ traces, lines }: CheckedPage): Iterable<Vio
 }
 
 function findUnstoppable({ step, changes }: StepTrace): readonly Substitution[] {
-  if (step.language !== 'shell' || !isChange(step) || changes.length === 0) return [];
-  const pipelines = listStepNodes(step).filter((node) => node.type === 'Pipeline');
-  return pipelines.flatMap(({ commands, end }) =>
-    commands
-      .filter((command) => changes.some(({ at }) => at.start >= command.end && at.start < end))
-      .flatMap(listDiscarded),
-  );
+  if (step.language !== 'shell' || !isChange(step)) return [];
+  const nodes = listStepNodes(step);
+  const starts = [
+    ...changes.map(({ at }) => at.start),
+    ...nodes.flatMap((node) => (node.type === 'Command' && mayChange(node, step) ? node.pos : [])),
+  ];
+  return nodes
+    .filter((node) => node.type === 'Pipeline')
+    .flatMap(({ commands, end }) =>
+      commands
+        .filter((command) => starts.some((start) => start >= command.end && start < end))
+        .flatMap(listDiscarded),
+    );
 }
 
 /** The runner stops at such a failure, but the terminal into which a reader pastes the step goes on. */
