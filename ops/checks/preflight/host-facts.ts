@@ -3,7 +3,7 @@ import {
   linesOf,
   type Offset,
   readBasics,
-  readVolume,
+  readRoom,
   sectionScript,
   type Transcript,
   writeProbesPrelude,
@@ -38,8 +38,8 @@ const ownCommands = {
   systemctl: 'PATH=$LOGIN_PATH; command -v systemctl',
   version: 'PATH=$LOGIN_PATH; engram --version 2>/dev/null',
   folder: 'echo "$near"',
-  // With its own mount point as the second argument, the function does not search for what fills the volume.
-  volume: 'print_volume "$near" "$(stat -c %m "$near")"',
+  // `print_volume` also asks for the mount point, which needs the right to enter the folder.
+  room: 'stat -f -c "%S %b %a %c %d %f" "$near"',
   // The examination of `host/` asks `ss`, which a new host or a pod may not have.
   'proc-net': `for kind in tcp tcp6 udp udp6; do
   [ ! -r /proc/net/$kind ] || sed "s/^/$kind /" /proc/net/$kind
@@ -78,13 +78,14 @@ export function readHostFacts(
 ): PreflightFacts | undefined {
   const { sections } = transcript;
   if (!Object.keys(ownCommands).every((name) => sections.has(name))) return undefined;
-  const { clock, storage } = readBasics(transcript);
+  const { clock } = readBasics(transcript);
+  const [room] = linesOf(sections, 'room');
   const hasPassed = (name: string) => sections.get(name)?.code === 0;
   return {
     version: /^engram (\S+)$/.exec(linesOf(sections, 'version')[0] ?? '')?.[1] ?? null,
     sudo: hasPassed('sudo'),
     systemctl: hasPassed('systemctl'),
-    freeBytes: readVolume(storage, sections)?.bytes.free ?? null,
+    freeBytes: room === undefined ? null : readRoom(room).bytes.free,
     folder: linesOf(sections, 'folder')[0] ?? '',
     clock: clock?.offset ?? null,
     listening: new Set(

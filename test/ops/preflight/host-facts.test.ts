@@ -1,4 +1,5 @@
 // What a host says about itself, read from what the script prints there.
+import { chmodSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
@@ -15,10 +16,8 @@ version engram 0.2.0
 version @exit 0
 folder /var/lib/engram
 folder @exit 0
-volume /var/lib/engram
-volume /var
-volume 4096 5242880 2621440 1000 900 2621440
-volume @exit 0
+room 4096 5242880 2621440 1000 900 2621440
+room @exit 0
 proc-net tcp   sl  local_address rem_address   st tx_queue
 proc-net tcp    0: 0A01000A:1D08 00000000:0000 0A 00000000:00000000 00:00000000
 proc-net tcp    1: 0B01000A:0016 00000000:0000 0A 00000000:00000000 00:00000000
@@ -84,4 +83,18 @@ test('the script runs in a plain shell, comes to its end and tells of this machi
   expect(facts?.clock).not.toBeNull();
   expect(facts?.listening).toContain(`tcp:${port}`);
   expect(facts?.peers.get('127.0.0.1')).toEqual({ http: true, swim: false });
+});
+
+test('the free space is measured although the operator may not enter the folder', async () => {
+  const parent = mkdtempSync('/tmp/preflight-');
+  onTestFinished(() => rmSync(parent, { recursive: true }));
+  chmodSync(parent, 0o755);
+  mkdirSync(`${parent}/closed`, { mode: 0o600 });
+  const { stdout } = await execa('sh', ['-c', hostScript([], { http: 1, swim: 1 })], {
+    env: { ENGRAM_DATA_DIR: `${parent}/closed/data` },
+    cwd: '/',
+    // Root may enter any folder.
+    ...(process.getuid?.() === 0 && { uid: 65_534, gid: 65_534 }),
+  });
+  expect(read(stdout, [])?.freeBytes).toBeGreaterThan(0);
 });
