@@ -58,9 +58,11 @@ export function runbooksIntegration(options: Options, site: Site): AstroIntegrat
         }
         if (options.demo !== undefined)
           injectRoute({ pattern: '/try-an-incident', entrypoint: ownFile('routes/demo.astro') });
-        // jq is one large file, which a reader loads only to check a step that needs it.
         updateConfig({
           vite: {
+            // Waits for the end of a save. Astro could otherwise read the emptied file, and hear of no later change.
+            server: { watch: { awaitWriteFinish: { stabilityThreshold: 50, pollInterval: 10 } } },
+            // jq is one large file, which a reader loads only to check a step that needs it.
             build: { chunkSizeWarningLimit: 1500 },
             plugins: [virtualModules(options, site, results), wrapComponents(options)],
           },

@@ -100,6 +100,12 @@ export function mistakesIn(
 /** An editor or git often writes several files at once. */
 const settleMs = 200;
 
+/** The module that reads the site's data imports these, so it is evaluated again with them. */
+const dataModules = [settingsModule, recordModule];
+
+/** Astro's module with the entries of all collections. */
+const contentModule = '\0astro:data-layer-content';
+
 export function reloadOnChanges(
   server: Server,
   { root, folder, alerts, configFolder }: Project,
@@ -119,30 +125,37 @@ export function reloadOnChanges(
   ];
   const environments = Object.values(server.environments);
   const reload = (): void => {
+    results.forgetShown();
+    forgetModules(server, dataModules);
     for (const { hot } of environments) hot.send({ type: 'full-reload' });
   };
   const reloadIfJudgedAnew = async (): Promise<void> => {
     if (server.ws.clients.size > 0 && (await results.haveChanged())) reload();
   };
+  // A tab that is still loading hears of no edit, so it is checked when it begins to listen.
+  server.ws.on('vite:client:connect', reloadIfJudgedAnew);
   let timer: NodeJS.Timeout | undefined;
   server.watcher.on('all', (_, file) => {
     // Astro writes there whenever it has loaded a page.
     if (file.startsWith(join(root, '.astro'))) return;
     results.forget();
-    forgetData(server);
+    forgetModules(server, dataModules);
     if (shown.some((pattern) => matchesGlob(file, pattern))) return reload();
     clearTimeout(timer);
     timer = setTimeout(reloadIfJudgedAnew, settleMs).unref();
   });
-  // Vite can keep a module although it was invalidated, if a request was under way. A reload drops all of them.
+  // Vite keeps the earlier pages if it was loading them while Astro stored an edit. A reload alone would run them again.
   for (const { hot, name } of environments)
-    if (name !== 'client') hot.on(behindEvent, () => hot.send({ type: 'full-reload' }));
+    if (name !== 'client')
+      hot.on(behindEvent, () => {
+        forgetModules(server, [contentModule]);
+        hot.send({ type: 'full-reload' });
+      });
 }
 
-/** The module that reads the data imports the settings and the record, so it is evaluated again. */
-function forgetData(server: Server): void {
+function forgetModules(server: Server, ids: readonly string[]): void {
   for (const { moduleGraph } of Object.values(server.environments))
-    for (const id of [settingsModule, recordModule]) {
+    for (const id of ids) {
       const module = moduleGraph.getModuleById(id);
       if (module !== undefined) moduleGraph.invalidateModule(module);
     }

@@ -7,7 +7,8 @@ import type { ResultsSource } from './results-worker.ts';
 export class ResultsReader {
   readonly #source: ResultsSource;
   #current: Promise<string> | undefined;
-  #shown: string | undefined;
+  /** What the tabs have got since they were last reloaded. Undefined stands for an error page. */
+  readonly #shown = new Set<string | undefined>();
 
   constructor({ root, folder, configFolder, hasExamples, record }: ResultsSource) {
     this.#source = { root, folder, configFolder, hasExamples, record };
@@ -15,8 +16,9 @@ export class ResultsReader {
 
   /** Resolves to the JSON for a page that is about to be shown. */
   async show(): Promise<string> {
-    this.#shown = await this.#read();
-    return this.#shown;
+    const results = this.#read();
+    this.#shown.add(await results.catch(() => undefined));
+    return results;
   }
 
   /** Begins to judge, so that Astro can render the pages meanwhile. `show` reports a failure. */
@@ -28,10 +30,14 @@ export class ResultsReader {
     this.#current = undefined;
   }
 
+  forgetShown(): void {
+    this.#shown.clear();
+  }
+
   /** Whether an open tab has other results than there are now. If they cannot be read, a reload shows why. */
   async haveChanged(): Promise<boolean> {
-    const shown = this.#shown;
-    return (await this.#read().catch(() => undefined)) !== shown;
+    const current = await this.#read().catch(() => undefined);
+    return this.#shown.values().some((shown) => shown !== current);
   }
 
   #read(): Promise<string> {

@@ -28,9 +28,10 @@ test('a mistake appears at its line, and a new verdict on its page', { tag: '@fu
     await soon(page.locator('.verdict')).toContainText('has not been tested');
     await Promise.all([isListening(), runPage(root, file)]);
     await soon(page.locator('#step-start-it')).toContainText('test: passed');
+    const readPage = async () => (await request.get(url, { timeout: 120_000 })).text();
     // Each answer after a save has the verdict of the text that it shows, or it has none and loads itself again.
     const readAnswer = async () => {
-      const html = await (await request.get(url, { timeout: 120_000 })).text();
+      const html = await readPage();
       const verdict = /class="verdict" data-verdict="(.*?)"/.exec(html)?.[1];
       if (verdict === undefined) expect(html).toContain('http-equiv="refresh"');
       else expect(verdict).toBe(html.includes('echo edited') ? 'outdated' : 'passed');
@@ -48,6 +49,20 @@ test('a mistake appears at its line, and a new verdict on its page', { tag: '@fu
       while ((await readAnswer()) !== (isEdited ? 'outdated' : 'passed'))
         expect(Date.now(), `Save ${round} was never shown`).toBeLessThan(deadline);
     }
+    // Astro stores an edit half a second after the save. These requests begin to load its earlier store around then.
+    for (let pauseMs = 550; pauseMs <= 700; pauseMs += 25) {
+      const store = join(root, '.astro/data-store.json');
+      writeFileSync(join(root, file), text.replace('changes nothing', `is draft ${pauseMs}`));
+      await soon.poll(() => readFileSync(store, 'utf8')).toContain(`is draft ${pauseMs}`);
+      writeFileSync(join(root, file), text.replace('changes nothing', `is final ${pauseMs}`));
+      await page.waitForTimeout(pauseMs);
+      await soon.poll(readPage).toContain(`is final ${pauseMs}`);
+    }
+    // An editor empties the file before it writes the new text.
+    writeFileSync(join(root, file), '');
+    await page.waitForTimeout(20);
+    writeFileSync(join(root, file), text.replace('changes nothing', 'is saved slowly'));
+    await soon.poll(readPage).toContain('is saved slowly');
     await Promise.all([isListening(), page.goto(url)]);
     await save(file, text.replace('runbook:', 'sidebar: { order: first }\nrunbook:'));
     await soon(page.locator('body')).toContainText('In `sidebar.order` of the front matter');
@@ -103,24 +118,42 @@ test('an open tab has the answer of `judge` after each kind of edit', { tag: '@f
     await soon
       .poll(() => request.get(url, { timeout: 0 }).then((answer) => answer.status(), String))
       .toBe(200);
-    const isListening = page.waitForEvent('console', {
-      predicate: (message) => message.text() === '[vite] connected.',
-      timeout: 180_000,
-    });
-    await Promise.all([isListening, page.goto(url, { timeout: 180_000 })]);
+    await page.goto(url, { timeout: 180_000 });
     const verdict = page.locator('.verdict');
+    const unchanged = /passed its tests.*of the runner\. In the last runs/;
+    const otherSettings = /passed its tests.*changes to the settings/;
     const edits = [
       ['.tools/greet.sh', 'echo', 'echo -n', /passed its tests.*Programs have changed since/],
       [fixture, 'echo', 'echo -n', /last tested.*changes to the setup/],
       ['content/_shared/greet.md', 'sh .', 'bash .', /last tested.*changes to its steps/],
-      ['settings.mjs', 'quick', 'slow', /passed its tests.*changes to the settings/],
-      [config, '{ env,', "{ env, passEnv: ['X'],", /passed its tests.*changes to the settings/],
+      ['settings.mjs', 'quick', 'slow', otherSettings],
     ] as const;
     for (const [name, from, to, words] of edits) {
       edit(name, from, to);
       await soon(verdict, name).toContainText(words);
       edit(name, to, from);
-      await soon(verdict, name).toContainText(/passed its tests.*of the runner\. In the last runs/);
+      await soon(verdict, name).toContainText(unchanged);
+    }
+    // This edit comes when the tab has its page, but does not listen to the server yet. Another tab is served meanwhile.
+    const saveDuringLoad = async (route) => {
+      edit('settings.mjs', 'quick', 'slow');
+      await soon.poll(async () => (await request.get(url)).text()).toMatch(otherSettings);
+      await route.continue();
+    };
+    await page.route('**/@vite/client', saveDuringLoad, { times: 1 });
+    await page.reload({ timeout: 180_000 });
+    await soon(verdict, 'an edit during the load').toContainText(otherSettings);
+    edit('settings.mjs', 'slow', 'quick');
+    await soon(verdict).toContainText(unchanged);
+    // An edit of the config restarts Astro, which cuts off a tab that is still loading, as on any site.
+    const restarts = [
+      ['{ env,', "{ env, passEnv: ['X'],", otherSettings],
+      ["{ env, passEnv: ['X'],", '{ env,', unchanged],
+    ] as const;
+    for (const [from, to, words] of restarts) {
+      await page.waitForLoadState('networkidle', { timeout: 180_000 });
+      edit(config, from, to);
+      await soon(verdict, config).toContainText(words);
     }
   } finally {
     server.kill();
