@@ -53,8 +53,11 @@ export function refuseUndeclared(
   );
   if (name === undefined) return;
   const file = pages.length === 1 ? pages[0]?.runbook.file : undefined;
-  const declared = pages.flatMap(({ runbook }) => runbook.runbook?.parameters ?? []);
-  const names = [...new Set(declared.map((parameter) => `\`${parameter.name}\``))];
+  const known = pages.flatMap(({ runbook }) => [
+    ...(runbook.runbook?.parameters ?? []).map((parameter) => parameter.name),
+    ...listAnswerNames(allSteps(runbook)),
+  ]);
+  const names = [...new Set(known)].map((each) => `\`${each}\``);
   throw new UserError(
     `Unexpected \`--param ${name}=…\`, expected a parameter of ${file === undefined ? 'one of the pages' : `\`${file}\``}`,
     names.length === 0 ? 'there are no parameters' : `known parameters: ${names.join(', ')}`,

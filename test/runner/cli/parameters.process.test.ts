@@ -61,6 +61,15 @@ describe('parameters', () => {
     expect(readIfThere(join(folder, 'gone'))).toBeUndefined();
   });
 
+  test('the hint for an unknown one also names what answers a question', async () => {
+    const question =
+      '```text name=last-good by=hand\nAsk for the build.\n```\n\n```text expect\n<BUILD integer>\n```\n\n';
+    const folder = await scratchFolder({ ...config, 'a.md': page(question + step('look')) });
+    const { exitCode, stderr } = await runCli(folder, ['run', 'a.md', '--param', 'BIULD=4']);
+    expect(stderr).toContain('hint: known parameters: `LAST_GOOD`, `BUILD`');
+    expect(exitCode).toBe(2);
+  });
+
   test.each([
     [
       [],
