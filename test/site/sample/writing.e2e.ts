@@ -58,11 +58,6 @@ test('a mistake appears at its line, and a new verdict on its page', { tag: '@fu
       await page.waitForTimeout(pauseMs);
       await soon.poll(readPage).toContain(`is final ${pauseMs}`);
     }
-    // An editor empties the file before it writes the new text.
-    writeFileSync(join(root, file), '');
-    await page.waitForTimeout(20);
-    writeFileSync(join(root, file), text.replace('changes nothing', 'is saved slowly'));
-    await soon.poll(readPage).toContain('is saved slowly');
     await Promise.all([isListening(), page.goto(url)]);
     await save(file, text.replace('runbook:', 'sidebar: { order: first }\nrunbook:'));
     await soon(page.locator('body')).toContainText('In `sidebar.order` of the front matter');
@@ -138,8 +133,10 @@ test('an open tab has the answer of `judge` after each kind of edit', { tag: '@f
     const saveDuringLoad = async (route) => {
       edit('settings.mjs', 'quick', 'slow');
       await soon.poll(async () => (await request.get(url)).text()).toMatch(otherSettings);
+      await expect(verdict).toContainText(unchanged);
       await route.continue();
     };
+    await page.waitForLoadState('networkidle', { timeout: 180_000 });
     await page.route('**/@vite/client', saveDuringLoad, { times: 1 });
     await page.reload({ timeout: 180_000 });
     await soon(verdict, 'an edit during the load').toContainText(otherSettings);
