@@ -9,22 +9,40 @@ type Code = Statement | Statement['command'];
 /** Returns the nodes directly below this one. The parser makes some on demand, and `toJSON` has them all. */
 function listChildren(node: SyntaxNode): readonly SyntaxNode[] {
   const fields = 'toJSON' in node && typeof node.toJSON === 'function' ? node.toJSON() : node;
-  return Object.values(fields)
-    .flat()
-    .filter((value): value is SyntaxNode => value instanceof Object && 'type' in value);
+  const children: SyntaxNode[] = [];
+  for (const field of Object.values(fields)) {
+    const values = Array.isArray(field) ? field : [field];
+    for (const value of values) if (isNode(value)) children.push(value);
+  }
+  return children;
+}
+
+function isNode(value: unknown): value is SyntaxNode {
+  return value instanceof Object && 'type' in value;
+}
+
+/** Appends what is below the node to `found`, parents first. It leaves out each branch that is not wanted. */
+function collectNodes(
+  node: SyntaxNode,
+  found: SyntaxNode[],
+  isWanted: (child: SyntaxNode) => boolean,
+): readonly SyntaxNode[] {
+  for (const child of listChildren(node)) {
+    if (!isWanted(child)) continue;
+    found.push(child);
+    collectNodes(child, found, isWanted);
+  }
+  return found;
 }
 
 /** Returns the node and everything below it. */
 export function listNodes(node: SyntaxNode): readonly SyntaxNode[] {
-  return [node, ...listChildren(node).flatMap(listNodes)];
+  return collectNodes(node, [node], () => true);
 }
 
 /** Returns the parts of a command's own words and redirections, without its bodies and the scripts of substitutions. */
 function listOwnNodes(node: SyntaxNode): readonly SyntaxNode[] {
-  return listChildren(node).flatMap((child) => {
-    if (child.type === 'CompoundList' || child.type === 'Script') return [];
-    return [child, ...listOwnNodes(child)];
-  });
+  return collectNodes(node, [], ({ type }) => type !== 'CompoundList' && type !== 'Script');
 }
 
 /** Returns the substitutions that run when bash expands the command itself. */
