@@ -142,7 +142,7 @@ test('an open tab has the answer of `judge` after each kind of edit', { tag: '@f
     await soon(verdict, 'an edit during the load').toContainText(otherSettings);
     edit('settings.mjs', 'slow', 'quick');
     await soon(verdict).toContainText(unchanged);
-    // An edit of the config restarts Astro, which cuts off a tab that is still loading, as on any site.
+    // An edit of the config restarts Astro, which cuts off a tab that is still loading.
     const restarts = [
       ['{ env,', "{ env, passEnv: ['X'],", otherSettings],
       ["{ env, passEnv: ['X'],", '{ env,', unchanged],
