@@ -102,16 +102,6 @@ export async function goToNext(session: Session): Promise<void> {
   else if (place) await followUrl(session, findStepUrl(session, place));
 }
 
-/** Call it before the page grows, and its result afterward. Browsers do not reliably keep the target of a link in place. */
-export function pinTarget(): () => void {
-  const target = findTarget();
-  const top = target?.getBoundingClientRect().top ?? -1;
-  return () => {
-    if (target && top >= 0 && top < innerHeight)
-      scrollBy(0, target.getBoundingClientRect().top - top);
-  };
-}
-
 /** This is the anchor that was shown last. Showing it again would pass over the warning on which the reader has landed. */
 let revealed = '';
 

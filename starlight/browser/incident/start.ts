@@ -14,10 +14,11 @@ import { startLoop, startRemedyEnd } from './blocks.ts';
 import { startDemo } from './demo.ts';
 import { startFilling } from './fill-text.ts';
 import { startGuideButton } from './guide-button.ts';
-import { pinTarget, revealTarget, startNavigation } from './navigation.ts';
+import { revealTarget, startNavigation } from './navigation.ts';
 import { openIncident, startChooser } from './open.ts';
 import { startSecondPerson } from './people.ts';
 import { showProgress } from './progress.ts';
+import { keepReadingPlace } from './reading-place.ts';
 import { showResult } from './result.ts';
 import { Session } from './session.ts';
 import { fillInSilence } from './silence.ts';
@@ -35,12 +36,14 @@ export async function startIncident(
   const [first] = pages;
   if (first === undefined) return;
   // The first command does not need these, so the first script leaves them to this one.
-  for (const page of pages) {
-    startInlineCommands(page);
-    startDashboardLinks(page);
-    showOldChecks(page.root);
-    fillInSilence(page.root, page.link.labels);
-  }
+  keepReadingPlace(() => {
+    for (const page of pages) {
+      startInlineCommands(page);
+      startDashboardLinks(page);
+      showOldChecks(page.root);
+      fillInSilence(page.root, page.link.labels);
+    }
+  });
   const session = new Session(new SiteLibrary(published), pages);
   // A row of an older page may mean something else by now.
   if (!first.root.querySelector(`[data-version="${session.library.getPage(first.file).sha256}"]`))
@@ -48,24 +51,28 @@ export async function startIncident(
   removeOldIncidents();
   await openIncident(session, first);
   startNavigation(session);
-  const restoreTarget = pinTarget();
-  for (const page of pages) {
-    const observer = new IntersectionObserver((entries) => {
-      if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
-      observer.disconnect();
-      followPage(session, page);
-    });
-    if (isLazy) observer.observe(page.root);
-    else followPage(session, page);
-  }
-  startBar(session);
-  restoreTarget();
+  keepReadingPlace(() => {
+    for (const page of pages) {
+      if (isLazy) followOnceInView(session, page);
+      else followPage(session, page);
+    }
+    startBar(session);
+  });
   revealTarget(session);
   watchWarnings(session);
   addEventListener(
     'hashchange',
     () => location.hash.startsWith(incidentFragment) && location.reload(),
   );
+}
+
+function followOnceInView(session: Session, page: RunbookPage): void {
+  const observer = new IntersectionObserver((entries) => {
+    if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
+    observer.disconnect();
+    keepReadingPlace(() => followPage(session, page));
+  });
+  observer.observe(page.root);
 }
 
 function followPage(session: Session, page: RunbookPage): void {

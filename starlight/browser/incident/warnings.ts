@@ -1,5 +1,6 @@
 // Knows which warnings the reader has seen, so that Next lands on the first of the others, and not below it.
 import { all } from '../dom.ts';
+import { measureHeader } from './reading-place.ts';
 import type { Session } from './session.ts';
 
 const callouts = '.starlight-aside--caution, .starlight-aside--danger';
@@ -47,10 +48,8 @@ export function takeUnseenWarning(session: Session, step: HTMLElement): HTMLElem
   return warning;
 }
 
-/** The site's header covers the top of the window. */
 function isAboveScreen(part: Element): boolean {
-  const covered = Number.parseFloat(getComputedStyle(document.documentElement).scrollPaddingTop);
-  return part.checkVisibility() && part.getBoundingClientRect().top < (covered || 0) - 1;
+  return part.checkVisibility() && part.getBoundingClientRect().top < measureHeader() - 1;
 }
 
 /** What a colleague has done on the page, before handing over, does not count. */

@@ -55,6 +55,36 @@ for (const anchor of ['restart-the-node', 'when-to-escalate', 'tests'])
     await expect(page.locator(`#${anchor}`)).toBeInViewport();
   });
 
+for (const [device, viewport] of Object.entries({
+  desktop: { width: 1280, height: 720 },
+  phone: { width: 390, height: 844 },
+}))
+  for (const [place, selector] of Object.entries({
+    'a table': '.sl-heading-wrapper:has(#troubleshooting) ~ table',
+    'a step': '#step-swap-back',
+    'the title': 'h1',
+  }))
+    test(`a reader who is at ${place} on a ${device} stays there when the controls arrive late`, async ({
+      page,
+    }) => {
+      const scrolled = Promise.withResolvers<void>();
+      await page.route('**/_astro/start.*.js', async (route) => {
+        await scrolled.promise;
+        await route.continue();
+      });
+      await page.setViewportSize(viewport);
+      await page.goto('/operations/distributed-backup-restore/point-in-time-recovery/');
+      const block = page.locator(selector).first();
+      const readTop = () => block.evaluate((each) => each.getBoundingClientRect().top);
+      await block.evaluate((each) => each.scrollIntoView());
+      const before = await readTop();
+      await expect(page.getByText('Continue an incident')).toHaveCount(0);
+      scrolled.resolve();
+      await expect(page.getByText('Continue an incident')).toBeVisible();
+      // Browsers scroll by whole pixels.
+      expect(Math.abs((await readTop()) - before)).toBeLessThanOrEqual(1);
+    });
+
 test('code is printed in black from the dark theme', async ({ page }) => {
   await page.emulateMedia({ media: 'print', colorScheme: 'dark' });
   await page.goto('/operations/cluster-management/unplanned-node-failure/?node=db-b');

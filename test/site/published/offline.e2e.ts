@@ -48,6 +48,25 @@ test('the file with all runbooks works on its own', async ({ page }) => {
   await expect(page.locator('[aria-current="step"]')).toContainText('NODE=db-8');
 });
 
+test('in the file with all runbooks, a heading stays in place when its page gets its controls', async ({
+  page,
+}) => {
+  await page.goto(`file://${project}/dist/runbooks.html`);
+  await expect(page.locator('main > .incident')).toBeAttached();
+  const article = page.locator('#cluster-management-remove-a-node');
+  const controls = article.getByText('Continue an incident');
+  await expect(controls).toHaveCount(0);
+  const heading = article.locator('[id$="--troubleshooting"]');
+  const before = await heading.evaluate((each) => {
+    location.hash = each.id;
+    return each.getBoundingClientRect().top;
+  });
+  await expect(controls).toBeVisible();
+  const after = await heading.evaluate((each) => each.getBoundingClientRect().top);
+  // Browsers scroll by whole pixels.
+  expect(Math.abs(after - before)).toBeLessThanOrEqual(1);
+});
+
 for (const trouble of ['answers 502', 'resets', 'hangs'] as const) {
   test(`the saved copy is shown with its banner when the server ${trouble}`, {
     tag: trouble === 'answers 502' ? [] : '@full',
