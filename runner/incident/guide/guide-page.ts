@@ -3,7 +3,6 @@
 import { Engine } from '../../engine/engine.ts';
 import type { Operator } from '../../engine/lead.ts';
 import { maskerOf } from '../../mask/plan-masker.ts';
-import { allSteps } from '../../model/outline.ts';
 import type { RunbookReport } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
 import { resolveTarget } from '../../project/config/targets.ts';
@@ -181,20 +180,9 @@ function findEpilogue(
   }: { readonly report: RunbookReport; readonly live: LiveRun; readonly prose: Prose },
   look: ScreenStyle,
 ): readonly string[] {
-  if (report.handOver) return whatToDo(report, prose, look);
+  if (report.handOver) return prose.escalation(report.handOver.file, live.recorder.stopRow, look);
   if (takesBack(request) || live.recorder.early !== undefined) return [];
   return prose.around(request.runbook.file, live.steps, look).atTheEnd;
-}
-
-/** The text that the row which said `Stop` links to. */
-function whatToDo({ handOver }: RunbookReport, prose: Prose, look: ScreenStyle): readonly string[] {
-  const { file = '', step, reason } = handOver ?? {};
-  const rows = allSteps(prose.page(file)).find(({ id }) => id === step)?.decision?.rows ?? [];
-  return prose.escalation(
-    file,
-    rows.find(({ title }) => title === reason || reason?.endsWith(`: ${title}`)),
-    look,
-  );
 }
 
 function lookOf(terminal: Terminal, io: Io): () => ScreenStyle {

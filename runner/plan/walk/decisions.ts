@@ -39,7 +39,7 @@ export function followFinding(draft: Draft, finding: RowFinding): void {
     case 'return': {
       // A page that has taken its changes back has not done its job.
       const hasGivenUp = step.decision?.rows[row]?.undoes && frame.kind !== 'remedy';
-      if (hasGivenUp) stopAndPass(draft, 'escalation', finding.action);
+      if (hasGivenUp) handOver(draft, finding);
       else skipTo(draft, undefined, reason);
       return;
     }
@@ -51,7 +51,7 @@ export function followFinding(draft: Draft, finding: RowFinding): void {
     }
     case 'leave':
     case 'stop':
-      if (transition.course === undefined) stopAndPass(draft, 'escalation', finding.action);
+      if (transition.course === undefined) handOver(draft, finding);
       else call(draft, transition.kind, transition.course);
       return;
     default:
@@ -72,13 +72,20 @@ export function returnToCaller(draft: Draft): void {
   const finding = draft.state.stack.at(-1)?.findings.at(-1);
   if (finding === undefined) return;
   if (draft.state.isStopped) draft.goToNext();
-  else if (kind === 'stop') stopAndPass(draft, 'escalation', finding.action);
+  else if (kind === 'stop') handOver(draft, finding);
   else if (kind === 'leave') jump(draft, undefined, describeFinding(draft.step, finding));
 }
 
 /** Ends the run at the current step. The walk still passes the remaining steps, so that they are reported as skipped. */
 export function stopAndPass(draft: Draft, kind: 'fail' | 'escalation', reason: string): void {
   draft.stop(kind, reason);
+  draft.goToNext();
+}
+
+/** Ends the run because a row of the current step leaves the rest to a person. */
+function handOver(draft: Draft, finding: RowFinding): void {
+  const { step } = draft;
+  draft.stop('escalation', finding.action, step.decision?.rows[findRow(step, finding)]);
   draft.goToNext();
 }
 

@@ -1,5 +1,6 @@
 // A draft is one transition in progress. It has a private copy of the state, and collects the effects that the caller
 // must carry out.
+import type { DecisionRow } from '../../model/decision.ts';
 import type { Omission } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
 import type { Program } from './program.ts';
@@ -11,6 +12,8 @@ export interface Halt {
   readonly reason: string;
   readonly file: string;
   readonly step: Step;
+  /** The row of that step which hands over to a person, if that is the reason. */
+  readonly row?: DecisionRow;
 }
 
 export class Draft {
@@ -78,8 +81,8 @@ export class Draft {
   }
 
   /** Ends the run at the current step. */
-  stop(kind: Halt['kind'], reason: string): void {
+  stop(kind: Halt['kind'], reason: string, row?: DecisionRow): void {
     this.state.isStopped = true;
-    this.halt = { kind, reason, file: this.file, step: this.step };
+    this.halt = { kind, reason, file: this.file, step: this.step, ...(row && { row }) };
   }
 }

@@ -1,7 +1,7 @@
 // Writes the steps of a live run to its journal, whoever gives the orders.
 
 import { isHostTrouble } from '../../../errors.ts';
-import { describeWhen } from '../../../model/decision.ts';
+import { type DecisionRow, describeWhen } from '../../../model/decision.ts';
 import type { StepReport } from '../../../model/report.ts';
 import { stepKey } from '../../../model/route.ts';
 import type { Step } from '../../../model/runbook.ts';
@@ -41,6 +41,8 @@ export class JournalRecorder implements Recorder {
   readonly #ran = new Map<string, StepVisit>();
   /** Why the page's steps have ended early, if they have. */
   early: EarlyEnd | undefined;
+  /** The row that has ended them, if one has. */
+  stopRow: DecisionRow | undefined;
   /** Whether an entry of Teardown could not be written. */
   lacksTeardown = false;
 
@@ -119,8 +121,10 @@ export class JournalRecorder implements Recorder {
     );
   }
 
-  readonly halt = ({ kind, reason, step }: Halt): void => {
-    this.early ??= { kind, step: step.id, reason: this.#parts.variables.masker.mask(reason) };
+  readonly halt = ({ kind, reason, step, row }: Halt): void => {
+    if (this.early !== undefined) return;
+    this.early = { kind, step: step.id, reason: this.#parts.variables.masker.mask(reason) };
+    this.stopRow = row;
   };
 
   /** Notes that a background step has failed after it was recorded as passed. Returns false if it is none of this run's pages. */

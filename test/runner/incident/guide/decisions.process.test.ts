@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { scratchFolder } from '../../../support/scratch.ts';
 import type { Screen } from '../../../support/screen.ts';
-import { runCli } from '../../cli/run-cli.ts';
+import { page, runCli } from '../../cli/run-cli.ts';
 import { journalPath, openGuide } from './guide-page.ts';
-import { effectsIn } from './live-pages.ts';
+import { effectsIn, step } from './live-pages.ts';
 import { routedFiles, scenario } from './routed-pages.ts';
 
 const prompt = 'q quit ›';
@@ -20,6 +20,23 @@ async function talk(screen: Screen, ...turns: readonly (readonly [string, string
     screen.answer(answer);
   }
 }
+
+const twoStops = `## Diagnosis
+
+${step('diagnose risk=read-only', 'cat state')}| If it reports | Then |
+| --- | --- |
+| \`on fire\` | Stop: see [whom to call](#fire) |
+| \`flooded\` | Stop: see [whom to call](#water) |
+| \`healthy\` | Continue |
+
+## Fire
+
+Call the fire brigade.
+
+## Water
+
+Call a plumber.
+`;
 
 describe('a decision', () => {
   test('leads to another page with its text, under the policy, and the journal tells the way', async () => {
@@ -59,6 +76,25 @@ describe('a decision', () => {
     const screen = openGuide(folder, ['NodeDown', '--param', 'NODE=db-a', '--yes-read-only']);
     expect(await screen.exit()).toBe(4);
     expect(screen.shown()).toMatch(/Call the fire brigade\.\s+Stop here and hand over/);
+  });
+
+  test('shows the text of the Stop that has matched, if two rows end in the same words', async () => {
+    const folder = await scratchFolder({
+      ...routedFiles('flooded'),
+      'docs/call.md': page(twoStops),
+    });
+    const screen = openGuide(folder, ['docs/call.md', '--yes-read-only']);
+    expect(await screen.exit()).toBe(4);
+    expect(screen.shown()).toMatch(/Call a plumber\.\s+Stop here and hand over/);
+    expect(screen.shown()).not.toContain('fire brigade');
+  });
+
+  test('without a matching row shows the text of neither of two Stops', async () => {
+    const folder = await scratchFolder({ ...routedFiles('smoke'), 'docs/call.md': page(twoStops) });
+    const screen = openGuide(folder, ['docs/call.md', '--yes-read-only']);
+    await talk(screen, [prompt, 'e']);
+    expect(await screen.exit()).toBe(4);
+    expect(screen.shown()).not.toMatch(/fire brigade|plumber/);
   });
 
   test('waits at a step by hand, which is never executed', full, async () => {
