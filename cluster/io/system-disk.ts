@@ -74,7 +74,7 @@ async function syncDirectory(path: string): Promise<void> {
 async function readSpace(path: string): Promise<DiskSpace | null> {
   const found = await statfs(path).catch(() => null);
   if (found === null || found.blocks === 0) return null;
-  // Older versions of Node have no `frsize`; it differs from `bsize` on few file systems.
+  // Node has `frsize` only from 26.1 on. It differs from `bsize` on few file systems.
   const blockBytes = found.frsize ?? found.bsize;
   const usable = found.blocks - found.bfree + found.bavail;
   return { size: usable * blockBytes, free: found.bavail * blockBytes };

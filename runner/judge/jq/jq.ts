@@ -1,6 +1,5 @@
 // Calls jq synchronously, so that judging stays a pure function.
 import type { MessagePort, Worker } from 'node:worker_threads';
-import { execaSync } from 'execa';
 import type { JqAnswer, JqQuestion } from './jq-question.ts';
 
 /** Path of the worker in the bundle; not defined when running from the sources. */
@@ -38,51 +37,12 @@ interface Thread {
 
 let thread: Thread | undefined;
 
-let needsProcess = false;
-
-function ask(question: JqQuestion): JqAnswer {
-  if (needsProcess) return askProcess(question);
-  const answer = askThread(question);
-  needsProcess = answer.kind === 'unavailable' && /memory/i.test(answer.reason);
-  return needsProcess ? askProcess(question) : answer;
-}
-
-/**
- * Older versions of Node reserve 10 GB of addresses for WebAssembly, which a host may not allow. The option that prevents
- * it applies to a whole process.
- */
-function askProcess(question: JqQuestion): JqAnswer {
-  const { fileURLToPath } = process.getBuiltinModule('node:url');
-  const { stdio, timedOut } = execaSync(
-    process.execPath,
-    ['--disable-wasm-trap-handler', fileURLToPath(workerFile())],
-    {
-      input: JSON.stringify(question),
-      stdio: ['pipe', 'ignore', 'ignore', 'pipe'],
-      env: {},
-      extendEnv: false,
-      cwd: '/',
-      reject: false,
-      timeout: startMs,
-      killSignal: 'SIGKILL',
-      maxBuffer: Number.POSITIVE_INFINITY,
-    },
-  );
-  if (timedOut) return { kind: 'crash', reason: `no answer within ${startMs / 1000}s` };
-  const text = stdio[3] ?? '';
-  const answer = text === '' ? undefined : (JSON.parse(text) as JqAnswer);
-  if (answer !== undefined && answer.kind !== 'unavailable') return answer;
-  const reason =
-    "the host's limit on memory does not let jq start: raise it (`ulimit -v` or `LimitAS=` of systemd)";
-  return { kind: 'unavailable', reason };
-}
-
 function workerFile(): URL {
   const file = typeof RUNBOOK_JQ_WORKER === 'undefined' ? './jq-worker.ts' : RUNBOOK_JQ_WORKER;
   return new URL(file, import.meta.url);
 }
 
-function askThread(question: JqQuestion): JqAnswer {
+function ask(question: JqQuestion): JqAnswer {
   thread ??= start();
   if (thread === undefined)
     return { kind: 'unavailable', reason: `jq did not start within ${startMs / 1000}s` };
