@@ -2,6 +2,7 @@
 import type { PastedVerdict } from '../../judge/judge-pasted.ts';
 import { hasWording } from '../../judge/judged-lines.ts';
 import { matchLine } from '../../judge/matchers/match-line.ts';
+import { unset } from '../../judge/matchers/placeholder.ts';
 import { findRowInLine } from '../../judge/matchers/row-line.ts';
 import { quoteValue } from '../../judge/printable.ts';
 import { describeCondition } from '../../model/describe-condition.ts';
@@ -105,10 +106,10 @@ function describeMismatch({ expectation, message }: Mismatch): string {
 function reword(message: string, step: Step, values: Values): string {
   const placeholders = listPlaceholders(step);
   const unknown = placeholders
-    .flatMap(operandsOf)
-    .find(
-      (operand) => operand.kind === 'variable' && message.includes(`use of \`$${operand.name}\``),
-    );
+    .flatMap((each) =>
+      operandsOf(each).filter((operand) => message.includes(unset(operand, each.source))),
+    )
+    .at(0);
   if (unknown?.kind === 'variable')
     return `The page needs a value for ${unknown.name} in order to check this output`;
   let text = message;

@@ -16,19 +16,21 @@ export function readJsonPattern(
   noteCapture: CaptureNote,
 ): JsonPattern | undefined {
   const place = (offset: number, length: number): SourceSpan => placeInFence(fence, offset, length);
+  const text = fence.content.join('\n');
   try {
-    const source = parseJsonSource(fence.content.join('\n'));
+    const source = parseJsonSource(text);
     return new PatternReader(place, report, noteCapture).pattern(source);
   } catch (error) {
     if (!(error instanceof JsonSyntaxError)) throw error;
     const span = place(error.offset, error.length);
-    report('parse/json-syntax', span, error.message, escapeHint(error.message));
+    report('parse/json-syntax', span, error.message, escapeHint(text.slice(error.offset)));
     return undefined;
   }
 }
 
-function escapeHint(message: string): string | undefined {
-  return message.includes('`\\<`') ? 'in JSON, write a literal `<` as `\\\\<`' : undefined;
+/** `rest` is the sample from the place of the error. */
+function escapeHint(rest: string): string | undefined {
+  return rest.startsWith('\\<') ? 'in JSON, write a literal `<` as `\\\\<`' : undefined;
 }
 
 function placeInFence(fence: Fence, offset: number, length: number): SourceSpan {

@@ -59,6 +59,16 @@ test('a complaint has the reader’s value in place of its variable', async () =
   expect(problems).toEqual(['This output is for `db-a`, and you have chosen `db-b` as NODE']);
 });
 
+test('a paste that cannot be checked without a value says which one', async () => {
+  const compared = page.replace('<$NODE> started', '<$OTHER> started');
+  const replay = createReader([compared.replace('stopped <NODE word>', 'stopped <OTHER word>')], {
+    values: { NODE: 'db-b' },
+  }).replay();
+  const steps = [replay.library.findStep('p.md', 'start')];
+  const { problems } = await answerWithOutput(replay, { file: 'p.md', steps }, 'db-a started');
+  expect(problems).toEqual(['The page needs a value for OTHER in order to check this output']);
+});
+
 const diagnosis = page
   .replace('rollback: None.', 'rollback: None.\n  alerts: [NodeDown, DiskFull]')
   .replace('\ndoctor\n', '\ndoctor --alert NodeDown --node "$NODE"\n')
