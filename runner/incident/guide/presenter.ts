@@ -1,7 +1,5 @@
 // Shows the steps of a guided run: the text before each, its commands, and its result.
 
-import { isDeepStrictEqual } from 'node:util';
-import type { DecisionRow } from '../../model/decision.ts';
 import type { StepReport } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
 import { formatTime } from '../../results/report/format-time.ts';
@@ -135,15 +133,9 @@ export class Presenter {
     await this.paragraphs(
       about,
       fits ? troubleshooting : [],
-      step.decision ? prose.escalation(phase.file, findCommonStop(step.decision.rows), look()) : [],
+      step.decision ? prose.escalation(phase.file, undefined, look()) : [],
     );
   }
-}
-
-/** Returns a row that says `Stop` with a link, unless such rows lead to different places. */
-function findCommonStop(rows: readonly DecisionRow[]): DecisionRow | undefined {
-  const [first, ...others] = rows.filter(({ action, link }) => action === 'stop' && link);
-  return others.every(({ link }) => isDeepStrictEqual(link, first?.link)) ? first : undefined;
 }
 
 const lostShell =

@@ -89,10 +89,16 @@ describe('a decision', () => {
     expect(screen.shown()).not.toContain('fire brigade');
   });
 
-  test('without a matching row shows the text of neither of two Stops', async () => {
-    const folder = await scratchFolder({ ...routedFiles('smoke'), 'docs/call.md': page(twoStops) });
+  test.for([
+    ['two Stops', twoStops],
+    ['one Stop', twoStops.replace(/^\| `flooded`.*\n/m, '')],
+  ])('with %s and no matching row shows only the general escalation', async ([, body]) => {
+    const text = page(`${body}\n## When to escalate\n\nCall the next level.\n`);
+    const folder = await scratchFolder({ ...routedFiles('smoke'), 'docs/call.md': text });
     const screen = openGuide(folder, ['docs/call.md', '--yes-read-only']);
-    await talk(screen, [prompt, 'e']);
+    await screen.waitFor(prompt);
+    expect(screen.shown()).toContain('Call the next level.');
+    screen.answer('e');
     expect(await screen.exit()).toBe(4);
     expect(screen.shown()).not.toMatch(/fire brigade|plumber/);
   });
