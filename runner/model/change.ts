@@ -13,8 +13,9 @@ export interface Change {
   /**
    * Why its undo may not restore what was there. `repeated`: a later try may have replaced the copy that this one
    * saved. `edited`: the page has other commands for the step now. `overtaken`: a later change cannot be undone.
+   * `unloaded`: the variables that it has loaded from elsewhere ended with its shell.
    */
-  readonly caveat?: 'repeated' | 'edited' | 'overtaken';
+  readonly caveat?: 'repeated' | 'edited' | 'overtaken' | 'unloaded';
 }
 
 /** Undefined if nothing speaks against the undo. */
@@ -26,6 +27,8 @@ export function describeCaveat({ caveat, step }: Change): string | undefined {
       return `\`${step}\` had other commands when it ran, so this undo may not fit. The journal has the old ones`;
     case 'overtaken':
       return `A change after \`${step}\` cannot be undone, and this undo expects the state before that change. It may do harm now`;
+    case 'unloaded':
+      return `The variables that \`${step}\` has loaded ended with its shell. Without them, this undo may act on another target, so set them first`;
     default:
       return caveat satisfies undefined;
   }

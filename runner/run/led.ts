@@ -7,6 +7,7 @@ import type { Step } from '../model/runbook.ts';
 import { listLostNames } from '../plan/walk/lost-values.ts';
 import type { WalkEvent } from '../plan/walk/machine.ts';
 import type { Bindings } from '../plan/walk/state.ts';
+import { listStaleNames, reliesOnLoad } from './lost-load.ts';
 import type { RunState } from './run-state.ts';
 import { withSettledRow } from './settled-row.ts';
 import type { RanStep, RunStepOptions, StepController, StepTurn } from './step-controller.ts';
@@ -63,6 +64,11 @@ export async function runControlled(
     const outcome = ran?.report.outcome ?? 'skip';
     const after = await steps.read(visited.undoNames);
     const failedTry = ran && outcome !== 'pass' && { before, after, isShellLost: ran.isShellLost };
+    const lostNames = failedTry ? listLostNames(visited.step, failedTry) : [];
+    const isUnloaded = ran?.isShellLost === true && reliesOnLoad(visited.step);
+    const staleNames = isUnloaded
+      ? listStaleNames(visited.step, { ...after, ...(await steps.read(steps.listExported())) })
+      : [];
     return {
       kind: 'result',
       outcome: outcome === 'error' ? 'fail' : outcome,
@@ -73,7 +79,8 @@ export async function runControlled(
       noAnswer: ran?.noAnswer,
       refusal: ran?.refusal,
       undoValues: after,
-      lostNames: failedTry ? listLostNames(visited.step, failedTry) : [],
+      lostNames: [...new Set([...lostNames, ...staleNames])],
+      caveat: isUnloaded ? 'unloaded' : undefined,
     };
   };
   await walk(state, phase, {

@@ -89,15 +89,16 @@ function describeChanges(
   const list = [
     `${count(entries.length, 'change')} ${entries.length === 1 ? 'is' : 'are'} in effect${where}:`,
     ...entries.toReversed().map((entry) => {
-      const { at = -1, lost } = changes.find((each) => each.at === entry.change?.at) ?? {};
-      const lack = options.rollback ? '' : describeLackOfUndo(steps.get(at), lost);
+      const change = changes.find((each) => each.at === entry.change?.at);
+      const lack = options.rollback ? '' : describeLackOfUndo(steps.get(change?.at ?? -1), change);
       return `• ${nameChange(entry)}${lack}`;
     }),
   ];
   if (options.rollback) return [list];
   const listUndos = (isOvertaken: boolean) =>
     changes
-      .filter(({ caveat, lost }) => !lost && (caveat === 'overtaken') === isOvertaken)
+      .filter(({ caveat, lost }) => !lost && caveat !== 'unloaded')
+      .filter(({ caveat }) => (caveat === 'overtaken') === isOvertaken)
       .flatMap(({ at }) => steps.get(at)?.undo ?? []);
   const rollback = options.undo ? [] : stepsToUndo(plan.runbook);
   const offer = (text: string, mode: string, needed: readonly Step[]): Paragraphs =>

@@ -43,15 +43,20 @@ export function describeChanges(program: Program, changes: readonly Change[]): r
   return changes.toReversed().map((change) => {
     const page = change.file !== program.source.file && { page: change.file };
     const name = `• \`${nameOf({ step: change.step, each: change.elements, ...page })}\``;
-    return name + describeLackOfUndo(program.findChange(change), change.lost);
+    return name + describeLackOfUndo(program.findChange(change), change);
   });
 }
 
-/** Completes the name of a change. It is empty if the step has an undo, and none of the values for that is `lost`. */
-export function describeLackOfUndo(step: Step | undefined, lost: readonly string[] = []): string {
+/** Completes the name of a change. It is empty if the step has an undo, and has all values for that. */
+export function describeLackOfUndo(
+  step: Step | undefined,
+  { lost = [], caveat }: Partial<Change> = {},
+): string {
   const { undo, noUndo } = step ?? {};
   const names = lost.map((name) => `\`${name}\``).join(', ');
-  if (undo !== undefined) return names && `: its undo lacks ${names}`;
+  if (undo !== undefined && names !== '') return `: its undo lacks ${names}`;
+  if (undo !== undefined)
+    return caveat === 'unloaded' ? ': its undo lacks the variables that it has loaded' : '';
   if (noUndo === undefined) return ' has no `undo` block';
   return ` ${noUndo.kind === 'unneeded' ? 'needs no undo' : 'cannot be undone'}: ${noUndo.reason}`;
 }

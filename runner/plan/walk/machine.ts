@@ -1,5 +1,6 @@
 // The walk through decisions, remedies, loops and linked pages, as a pure state machine. It executes nothing, and knows
 // no shell: the caller runs the step at `findPosition`, and passes its result to `advanceWalk`.
+import type { Change } from '../../model/change.ts';
 import type { Omission } from '../../model/report.ts';
 import { classOf, isChange } from '../../model/step-class.ts';
 import { assignedNames } from '../../model/step-variables.ts';
@@ -50,6 +51,8 @@ export interface StepResult {
   readonly undoValues?: Bindings | undefined;
   /** Those of them that a failed step has left in doubt. */
   readonly lostNames?: readonly string[] | undefined;
+  /** What speaks against its undo. */
+  readonly caveat?: Change['caveat'] | undefined;
 }
 
 /**
@@ -142,7 +145,7 @@ function takeResult(draft: Draft, result: StepResult): void {
 
 /** Notes which variables the current step has set, and keeps it for a later undo if it was a change. */
 function noteStep(draft: Draft, result: StepResult): void {
-  const { outcome, captured = {}, undoValues = {}, lostNames = [] } = result;
+  const { outcome, captured = {}, undoValues = {}, lostNames = [], caveat } = result;
   const { state, program, step, file } = draft;
   const elements = listElements(state);
   const set = [...step.captures, ...Object.keys(captured), ...assignedNames(step.code)];
@@ -154,7 +157,14 @@ function noteStep(draft: Draft, result: StepResult): void {
   if (outcome === 'skip') return;
   if (classOf(step) !== 'read-only') state.changedAt = state.clock;
   if (!program.hasUndo || !isChange(step) || program.source.undoneSteps) return;
-  const change = { at: state.clock, file, step: step.id, elements, values: undoValues };
+  const change = {
+    at: state.clock,
+    file,
+    step: step.id,
+    elements,
+    values: undoValues,
+    ...(caveat && { caveat }),
+  };
   state.changes = addChange(program, state.changes, withLostNames(change, lostNames));
 }
 

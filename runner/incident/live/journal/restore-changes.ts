@@ -9,6 +9,7 @@ import { usedNames } from '../../../model/used-names.ts';
 import { addChange, withLostNames } from '../../../plan/walk/changes.ts';
 import { listLostNames } from '../../../plan/walk/lost-values.ts';
 import type { Program } from '../../../plan/walk/program.ts';
+import { listStaleNames, reliesOnLoad } from '../../../run/lost-load.ts';
 import type { Journal } from '../../log/journal.ts';
 import { listStepEntries, type StepEntry, withheld } from './step-entries.ts';
 import { type JournaledChange, type Recall, recallAll } from './undo-values.ts';
@@ -87,7 +88,11 @@ function readChange(program: Program, attempt: Try, recall: Recall): Change | un
     ),
   ].filter((name) => !Object.hasOwn(values, name));
   const uncertain = listUncertain(step, attempt, recall);
-  return withLostNames(change, [...new Set([...missing, ...uncertain])]);
+  const isUnloaded = (last.kind === 'copy' || last.isShellLost === true) && reliesOnLoad(step);
+  const stale = isUnloaded ? listStaleNames(step, last.change.values) : [];
+  return withLostNames(isUnloaded ? { ...change, caveat: 'unloaded' } : change, [
+    ...new Set([...missing, ...uncertain, ...stale]),
+  ]);
 }
 
 /** A step without a name is called by its position, so an edit above it gives its name to another step. */

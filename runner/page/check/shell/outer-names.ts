@@ -4,7 +4,8 @@ import { isReservedVariable } from '../../../model/reserved-variables.ts';
 import type { Runbook, Step } from '../../../model/runbook.ts';
 import { namesSetBy } from '../../../model/step-variables.ts';
 import { listUnguardedNames } from '../../../model/used-names.ts';
-import { readCommands, type ShellCommand } from './commands.ts';
+import { readCommands } from './commands.ts';
+import { isLoader } from './loaders.ts';
 import { readStateUse } from './state-use.ts';
 import type { Offsets } from './trace.ts';
 
@@ -13,8 +14,6 @@ const builtIn =
   /^(?:_|USER|HOSTNAME|HOSTTYPE|OSTYPE|MACHTYPE|SHLVL|REPLY|MAPFILE|COPROC\w*|SRANDOM|EPOCH\w+|COLUMNS|LINES|RUNBOOK_\w+|__rb_\w+)$/;
 /** These are meant to be empty most of the time, as in `$SUDO make $MAKE_FLAGS`. */
 const optional = /(?:^|_)(?:SUDO|\w*FLAGS|OPTS|OPTIONS|ARGS|VERBOSE|DEBUG|DRY_RUN)$/;
-/** Commands that set variables which the page does not show. */
-const loaders = new Set(['.', 'source', 'eval', 'getopts']);
 
 export interface OuterNames {
   /** For each step that has any, the first use of each. */
@@ -45,13 +44,6 @@ export function findOuterNames(page: Runbook): OuterNames {
     }
   }
   return { byStep, hasLoader };
-}
-
-/** `export $(xargs < settings.env)` takes the names, too, from elsewhere. */
-function isLoader({ words: [program, ...args] }: ShellCommand): boolean {
-  if (loaders.has(program?.text ?? '')) return true;
-  const isDeclaration = /^(?:export|declare|typeset|readonly)$/.test(program?.text ?? '');
-  return isDeclaration && args.some(({ text }) => !/^(?:[-+]\w+$|\w+(?:$|\+?=|\[))/.test(text));
 }
 
 function isPlainName(name: string): boolean {
