@@ -32,6 +32,8 @@ test('after one visit, runbooks, alerts and the search work without a network', 
   );
 });
 
+// If an assertion finds no element at first, Playwright describes the whole page, which takes longer than the deadline
+// for this one. It does not do that for counts and lists.
 test('the file with all runbooks works on its own', async ({ page }) => {
   await page.goto(`file://${project}/dist/runbooks.html`);
   await page.getByLabel('Search by alert, symptom or title').fill('EngramNodeDown');
@@ -42,17 +44,18 @@ test('the file with all runbooks works on its own', async ({ page }) => {
     .locator('[data-steps=diagnose]')
     .getByLabel(/\bNODE\b/)
     .fill('db-7');
-  await expect(article.locator('.value-line').first()).toHaveText('export NODE=db-7');
+  await expect(article.locator('.value-line').first()).toHaveText(['export NODE=db-7']);
   await article.getByRole('row', { name: 'process-frozen' }).getByRole('link').click();
   await page.keyboard.type('db-8\n');
-  await expect(page.locator('[aria-current="step"]')).toContainText('NODE=db-8');
+  await expect(page.locator('[aria-current="step"]')).toHaveCount(1);
+  await expect(page.locator('[aria-current="step"]')).toContainText(['NODE=db-8']);
 });
 
 test('in the file with all runbooks, a heading stays in place when its page gets its controls', async ({
   page,
 }) => {
   await page.goto(`file://${project}/dist/runbooks.html`);
-  await expect(page.locator('main > .incident')).toBeAttached();
+  await expect(page.locator('main > .incident')).toHaveCount(1);
   const article = page.locator('#cluster-management-remove-a-node');
   const controls = article.getByText('Continue an incident');
   await expect(controls).toHaveCount(0);
@@ -61,7 +64,7 @@ test('in the file with all runbooks, a heading stays in place when its page gets
     location.hash = each.id;
     return each.getBoundingClientRect().top;
   });
-  await expect(controls).toBeVisible();
+  await expect(controls.filter({ visible: true })).toHaveCount(1);
   const after = await heading.evaluate((each) => each.getBoundingClientRect().top);
   // Browsers scroll by whole pixels.
   expect(Math.abs(after - before)).toBeLessThanOrEqual(1);
@@ -79,7 +82,8 @@ for (const trouble of ['answers 502', 'resets', 'hangs'] as const) {
       host.fail(trouble);
       for (const path of [runbook, '/runbooks.html']) {
         await page.goto(host.url + path, { waitUntil: 'commit' });
-        await expect(page.getByText('The site cannot be reached.')).toBeVisible();
+        const banner = page.getByText('The site cannot be reached.').filter({ visible: true });
+        await expect(banner).toHaveCount(1);
       }
     } finally {
       host.stop();
