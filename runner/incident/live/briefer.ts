@@ -1,5 +1,6 @@
 // Looks at the shell and the journals before a step, and says what its approver has to know.
 import { describeCaveat } from '../../model/change.ts';
+import type { Place } from '../../model/place.ts';
 import type { Plan } from '../../model/plan.ts';
 import { isReservedVariable } from '../../model/reserved-variables.ts';
 import type { Step } from '../../model/runbook.ts';
@@ -37,6 +38,9 @@ export interface BrieferOf {
 }
 
 export interface Brief extends Briefing {
+  readonly place: Place;
+  /** Where an undo or a resumed run belongs, if the shell could not be sent back there. */
+  readonly recordedPlace?: Place;
   /** Variables that the step uses, and that a step above should have set. */
   readonly missing: readonly string[];
   /** Why the step cannot run, whatever its values. */
@@ -154,6 +158,7 @@ export class Briefer {
     const briefing = {
       values: Object.fromEntries(known.map((name) => [name, this.#shown(name, view)])),
       directory: directory && variables.masker.mask(directory),
+      place: {},
       above: describeAbove(steps.slice(0, steps.indexOf(step)), statuses, place),
       warnings: [...this.#history(step, nameOf(place), statuses), ...cautions].map((text) =>
         variables.masker.mask(text),

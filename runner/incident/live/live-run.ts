@@ -4,6 +4,7 @@
 import { isHostTrouble, isUserError } from '../../errors.ts';
 import type { Masker } from '../../mask/masker.ts';
 import { maskerOf } from '../../mask/plan-masker.ts';
+import type { Leftover } from '../../model/leftover.ts';
 import { shortestSecret } from '../../model/parameter-value.ts';
 import { mayChange, type Plan } from '../../model/plan.ts';
 import type { Step } from '../../model/runbook.ts';
@@ -12,6 +13,7 @@ import { safeLine } from '../../results/report/safe-lines.ts';
 import { describeRefusal, findRefusedStep } from '../../run/consent.ts';
 import type { GateVisit } from '../../run/gate-visit.ts';
 import { listPageSteps } from '../../run/values/injection-guard.ts';
+import type { StepVisit } from '../../run/visit.ts';
 import type { EntryOf, Start, Witness } from '../log/entries.ts';
 import { describeAftermath } from './aftermath.ts';
 import { Announcer } from './announcer.ts';
@@ -113,19 +115,28 @@ export class LiveRun {
     });
   }
 
-  /** The lock comes first, because the journal of a colleague who is still at work has no end either. */
   async #findObjection(visit: GateVisit): Promise<string | undefined> {
-    const { phase, step, undoes } = visit;
+    const { phase, step } = visit;
     if (classOf(step) === 'read-only' || step.isByHand) return undefined;
-    const { masker } = this.variables;
     try {
       if (phase.file !== this.#request.plan.runbook.file) await this.#locks?.hold(phase.file);
+      return (await this.findLeftover(visit))?.reason;
     } catch (error) {
       if (!isUserError(error)) throw error;
-      return masker.mask(`${error.message}; ${error.hint}`);
+      return this.variables.masker.mask(`${error.message}; ${error.hint}`);
     }
-    if (undoes !== undefined || !isChange(step)) return undefined;
-    return this.#halfDone.findObjection(visit, this.briefer.placeOf(visit).each ?? {});
+  }
+
+  /**
+   * Resolves to what an earlier run has left of this same change. The lock comes first, because a colleague who is still
+   * at work has no end either, so this throws a `UserError` if one has the step's page.
+   */
+  async findLeftover(visit: StepVisit & Pick<GateVisit, 'read'>): Promise<Leftover | undefined> {
+    const { phase, step, undoes } = visit;
+    if (undoes !== undefined || !isChange(step) || step.isByHand) return undefined;
+    if (phase.file !== this.#request.plan.runbook.file) await this.#locks?.hold(phase.file);
+    const reason = this.#halfDone.findObjection(visit, this.briefer.placeOf(visit).each ?? {});
+    return reason === undefined ? undefined : { reason, commands: [] };
   }
 
   /** Returns what the lead has to know before the first step, as sentences. */

@@ -1,6 +1,7 @@
 // What somebody has to know before agreeing to a step, in `guide` and in `approve`.
 
 import { escapeControls } from '../../model/escape-controls.ts';
+import { describePlace, type Place } from '../../model/place.ts';
 import type { ShellParts } from '../../model/shell-parts.ts';
 
 /** Secrets are masked in all of it. */
@@ -9,16 +10,20 @@ export interface Briefing {
   readonly values: Readonly<Record<string, string>>;
   /** The working directory, unless it is the one in which the shell began. */
   readonly directory?: string | undefined;
+  /** Where the step would act now. */
+  readonly place?: Place | undefined;
   /** One sentence for each step above that did not hold or did not run. */
   readonly above: readonly string[];
   /** Sentences about earlier runs of the step, and about state that is not what the steps above left. */
   readonly warnings: readonly string[];
 }
 
-export function briefingLines({ values, directory, above, warnings }: Briefing): string[] {
+export function briefingLines(briefing: Briefing): string[] {
+  const { values, directory, place = {}, above, warnings } = briefing;
   return [
     ...Object.entries(values).map(([name, value]) => `  ${name}=${value === '' ? "''" : value}`),
     ...(directory === undefined ? [] : [`  in the directory ${directory}`]),
+    ...(Object.keys(place).length === 0 ? [] : [`  acts on ${describePlace(place)}`]),
     ...[...above, ...warnings].map((text) => `! ${text}`),
   ].map((line) => escapeControls(line).replaceAll('\n', '\\n'));
 }

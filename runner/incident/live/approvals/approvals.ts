@@ -119,7 +119,7 @@ export class Approvals {
   #describe({ step, phase: { file }, elements }: StepVisit, briefing: Briefing): ApprovalRequest {
     const { plan } = this.#request;
     const { variables } = this.#parts;
-    const { values, directory, above, warnings } = briefing;
+    const { values, directory, place, above, warnings } = briefing;
     const each = Object.entries(elements).map(([name, one]) => [name, variables.shown(name, one)]);
     return {
       who: this.operator,
@@ -137,6 +137,7 @@ export class Approvals {
         ...values,
       },
       directory,
+      place,
       above,
       warnings,
     };

@@ -34,6 +34,7 @@ export const requestSchema = z.object({
   /** Parameters of the page and the variables that the step uses, without secrets. */
   values: z.record(z.string(), z.string()),
   directory: z.string().optional(),
+  place: z.record(z.string(), z.string()).optional(),
   above: z.array(z.string()).readonly(),
   warnings: z.array(z.string()).readonly(),
 });
