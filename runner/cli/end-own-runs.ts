@@ -1,4 +1,4 @@
-// On a second Ctrl-C: kills all child processes and removes temporary files at once, without teardown.
+// On a Ctrl-C after the step has been ended: kills all child processes and removes temporary files at once, without teardown.
 import { signalProcess } from '../shell/process-group.ts';
 import { findByEnvironment } from '../shell/process-table.ts';
 import { ownRuns, removeRunFolder } from '../shell/run-folder.ts';

@@ -2,19 +2,22 @@
 // Entry point: connects the command line to the process (arguments, streams, signals, exit code).
 import { enableCompileCache } from 'node:module';
 import { describeBug, HostTrouble } from '../errors.ts';
+import { CtrlC, waitingNote } from '../system/ctrl-c.ts';
 import { exitCodes } from '../system/exit-code.ts';
 import { version } from '../system/version.ts';
 import { toOutput } from './output.ts';
 
 const interrupt = new AbortController();
+const ctrlC = new CtrlC(() => process.stderr.write(`\n${waitingNote}.\n`));
 
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
   process.on(signal, () => {
     if (!interrupt.signal.aborted) {
-      interrupt.abort(signal);
+      interrupt.abort(signal === 'SIGINT' ? ctrlC : signal);
       return;
     }
-    // Second signal: skip the teardown, but still end all child processes.
+    if (ctrlC.repeat()) return;
+    // With no step left to kill, skip the teardown, but still end all child processes.
     import('./end-own-runs.ts').then(
       ({ endOwnRuns }) => {
         endOwnRuns();

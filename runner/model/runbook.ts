@@ -15,6 +15,14 @@ export interface RecognisedChange {
   readonly command: string;
 }
 
+/** A file that an SQL step includes. The offsets are those of its `\i`. */
+export interface IncludedFile {
+  readonly start: number;
+  readonly end: number;
+  /** It has the text of the files that it includes itself. */
+  readonly text: string;
+}
+
 /** What the execution of an SQL step needs to know of its text. */
 export interface SqlFacts {
   /** Whether the runner puts one transaction around it. */
@@ -25,6 +33,10 @@ export interface SqlFacts {
   readonly commitsAt: readonly number[];
   /** The offset of each `\q`, and then that of the end. */
   readonly ends: readonly { readonly at: number; readonly lacksSemicolon: boolean }[];
+  /** The first of its functions or commands that a rollback may not take back, such as `pg_promote()`. */
+  readonly outsideEffect?: string;
+  /** Those of its files that could be read. Added to a step with `\i` when the page is loaded, not by the parser. */
+  readonly included?: readonly IncludedFile[];
 }
 
 /** One executable code block. */

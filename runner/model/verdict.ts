@@ -43,6 +43,8 @@ export interface Verdict {
   readonly isUnchecked?: true;
   /** The step has reached its own `timeout`. */
   readonly isTimedOut?: true;
+  /** Its transaction was rolled back, and it has done nothing outside that. So it is no change, and has no undo. */
+  readonly isRolledBack?: true;
   /** The step may have set a secret whose value could not be read, so its output must not be shown. */
   readonly isWithheld?: true;
 }

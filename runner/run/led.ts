@@ -35,12 +35,15 @@ export async function runControlled(
     const skip = (reason: string): StepReport => steps.skip(visited.phase, visited.step, reason);
     let ran: RanStep | undefined;
     let before: Bindings = {};
+    let isRolledBack: boolean | undefined;
     const run = async (options: RunStepOptions = {}): Promise<RanStep> => {
       before = await steps.read(visited.undoNames);
       const taken = isQuestion(visited.step)
         ? await answer(visited, options, steps)
         : (notExecuted(visited.step, skip) ?? (await steps.run(visited, options)));
       ran = withSettledRow(visited, taken);
+      // An earlier try in this turn may have taken effect.
+      isRolledBack = isRolledBack !== false && ran.report.rolledBack === true;
       return ran;
     };
     if (phase.kind === 'steps') stopReason ??= state.ending?.skipReason;
@@ -53,6 +56,7 @@ export async function runControlled(
             read: steps.read,
             listExported: steps.listExported,
             isOwn: steps.isOwn,
+            isRolledBack: () => isRolledBack === true,
             run,
           })
         : undefined;
@@ -78,6 +82,7 @@ export async function runControlled(
       captured: { ...ran?.captured, ...chosen?.captured },
       noAnswer: ran?.noAnswer,
       refusal: ran?.refusal,
+      isRolledBack,
       undoValues: after,
       lostNames: [...new Set([...lostNames, ...staleNames])],
       caveat: isUnloaded ? 'unloaded' : undefined,

@@ -8,6 +8,9 @@ import type { RunState } from './run-state.ts';
 import type { StepEnd } from './stop-rule.ts';
 import type { StepVisit } from './visit.ts';
 
+const nothingCompared =
+  'This undo is not proved: nothing was compared, because the fixture has no audit. See `runbook explain audit`';
+
 function isAsked(proof: Proof, { proofs }: Plan, { kind }: PlannedPhase): boolean {
   return kind === 'steps' && proofs?.includes(proof) === true;
 }
@@ -24,14 +27,14 @@ export async function proveUndo(
   run: RunState,
   { phase, step: { id, undo, decision } }: StepVisit,
   row: number | undefined,
-  execute: (undo: Step) => Promise<StepEnd>,
+  execute: (undo: Step, warnings: readonly string[]) => Promise<StepEnd>,
 ): Promise<StepEnd | undefined> {
   // Such a row says that the change was refused, or undoes it itself.
   const { action, undoes } = decision?.rows[row ?? -1] ?? {};
   if (!isAsked('undo', run.plan, phase) || !undo || undo.isByHand || action === 'stop' || undoes)
     return undefined;
   if (!isFirstTime(run, 'undo', phase.file, id)) return undefined;
-  const end = await execute(undo);
+  const end = await execute(undo, run.audit === undefined ? [nothingCompared] : []);
   const start = performance.now();
   const remains = end.hasHeld ? await run.audit?.recordUndo() : undefined;
   if (remains === undefined) return end;

@@ -9,6 +9,7 @@ import type { HandOver, Omission, StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
 import { expandValues } from '../model/scenario.ts';
 import type { Halt } from '../plan/walk/draft.ts';
+import { settleRow } from '../plan/walk/futility.ts';
 import type { RunFolder } from '../shell/run-folder.ts';
 import type { Session } from '../shell/session.ts';
 import { AuditSteps } from './audit-steps.ts';
@@ -152,7 +153,12 @@ export class RunState {
     session: Session | NoShell,
     options: StepLimits,
   ): ReturnType<RunState['execute']> {
-    const execute = () => this.execute(visit.phase, visit.step, session, options);
+    const { phase, step, walk } = visit;
+    const limits: StepLimits = {
+      ...options,
+      settleRow: (verdict) => settleRow(walk, step, verdict),
+    };
+    const execute = () => this.execute(phase, step, session, limits);
     if (session instanceof NoShell) return await execute();
     return await this.#environments.around(visit, session, execute);
   }

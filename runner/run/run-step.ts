@@ -2,16 +2,20 @@
 
 import { withheldReason } from '../mask/unknown-secret.ts';
 import { chooseClient } from '../model/clients.ts';
+import type { Observation } from '../model/observation.ts';
 import { isTeardown, ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import { isReservedVariable } from '../model/reserved-variables.ts';
 import type { Step } from '../model/runbook.ts';
 import { assignedNames } from '../model/step-variables.ts';
+import type { Verdict } from '../model/verdict.ts';
 import type { RunbookLimit } from '../shell/attempt-limit.ts';
 import { executeStep } from '../shell/execute-step.ts';
 import { readVariables } from '../shell/kept-variables.ts';
 import { quoteForBash } from '../shell/quote.ts';
+import type { Tried } from '../shell/repetition.ts';
 import type { Session } from '../shell/session.ts';
 import { LastAttempts, type StepResult } from './after-step.ts';
+import { conclude, type Judges } from './conclude-step.ts';
 import type { RunbookContext } from './context.ts';
 import type { BackgroundJobs } from './shells/background-jobs.ts';
 import { refuseCallersSsh } from './shells/callers-ssh.ts';
@@ -40,6 +44,7 @@ export interface StepLimits {
   readonly runbookLimit?: RunbookLimit | undefined;
   /** Report the output of a step that passes, too. Default false. */
   readonly keepsOutput?: boolean;
+  readonly settleRow?: Judges['settleRow'];
 }
 
 /** What the judges of a scenario need to know about a step, beyond its report. */
@@ -68,13 +73,14 @@ export async function runInShell(
     refuseLargeValue(step, variables) ??
     (await values.guard.refuse(phase, guarded, variables, session));
   if (refusal !== undefined) return refuseStep(run, { phase, step }, refusal, session);
+  const judge = (judged: Step, observation: Observation): Promise<Verdict> => {
+    hasLeaked ||= values.isPlantedIn(observation);
+    const written = inShell === step ? judged : { ...judged, code: step.code };
+    return values.judge(phase, written, last.note(observation));
+  };
   const executed = await executeStep(inShell, {
     session,
-    judge: (judged, observation) => {
-      hasLeaked ||= values.isPlantedIn(observation);
-      const written = inShell === step ? judged : { ...judged, code: step.code };
-      return values.judge(phase, written, last.note(observation));
-    },
+    judge,
     onBackground: (job) => jobs.add(job, phase, session),
     runbookLimit: options.runbookLimit,
     signal: options.signal,
@@ -93,12 +99,16 @@ export async function runInShell(
   const tried = await values.learnSecrets(step, session, executed);
   session.settleProcesses?.();
   const { masker } = values;
-  const done = { phase, step, ...last.before(tried), variables, masker };
-  const settled: StepResult = (await context.settle?.(done)) ?? { verdict: tried.verdict };
-  const { verdict } = settled;
-  const isUnchecked = verdict.isUnchecked === true;
-  const goesOn = settled.goesOn === true || verdict.outcome === 'pass' || isUnchecked;
-  const execution = { ...tried, verdict };
+  const settle = async (ran: Tried): Promise<StepResult> => {
+    const done = { phase, step, ...last.before(ran), variables, masker };
+    return (await context.settle?.(done)) ?? { verdict: ran.verdict };
+  };
+  const { execution, ...end } = await conclude(plan, step, tried, {
+    judge: (observation) => judge(inShell, observation),
+    settle,
+    settleRow: options.settleRow,
+  });
+  const { verdict } = execution;
   const { captured } = verdict;
   if (phase.kind === 'steps') run.tracer?.noteStep(phase.file, step, execution, variables);
   values.take(phase, captured);
@@ -123,8 +133,7 @@ export async function runInShell(
     noAnswer: verdict.noAnswer,
     refusal: report.refusal,
     isShellLost: session.isLost,
-    goesOn,
-    hasHeld: tried.verdict.outcome === 'pass' || isUnchecked,
+    ...end,
     hasLeaked,
     ...(isJudged && { output: joinRawStreams(tried.observation) }),
   };

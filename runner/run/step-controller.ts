@@ -82,6 +82,8 @@ export interface StepTurn extends StepVisit {
   readonly isOwn: (name: string) => boolean;
   /** Masks all secrets that the run knows so far. */
   readonly masker: Masker;
+  /** Whether the step has run in this turn, and every try was rolled back. */
+  readonly isRolledBack: () => boolean;
   /** Runs the step. May be called several times to retry, or not at all. For a step by hand it says that it is done. */
   readonly run: (options?: RunStepOptions) => Promise<RanStep>;
 }

@@ -42,6 +42,7 @@ export function reportExecution(
     ...(warnings && { warnings }),
     ...(refusal !== undefined && { refusal }),
     ...(verdict.isTimedOut && { timedOut: true as const }),
+    ...(verdict.isRolledBack && { rolledBack: true as const }),
     ...(verdict.isUnchecked && { unchecked: true as const }),
     ...reportRow(step, verdict.row),
   };

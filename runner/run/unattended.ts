@@ -3,7 +3,7 @@
 import { noteOutput } from '../judge/scenario/hand-over.ts';
 import { describeCaveat } from '../model/change.ts';
 import { mayChange, type PlannedPhase } from '../model/plan.ts';
-import { findFirstCommand } from '../model/report.ts';
+import { findFirstCommand, type StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
 import { classOf } from '../model/step-class.ts';
 import { usedNames } from '../model/used-names.ts';
@@ -60,7 +60,7 @@ export async function runUnattended(
       return { kind: 'result', outcome: 'skip', request: 'stop' };
     }
     const taken = await take(run, visited, { session, read, limit });
-    const { row, captured, noAnswer, refusal, ...end } = taken;
+    const { row, captured, noAnswer, refusal, isRolledBack, ...end } = taken;
     rule.note(step, end);
     if (!end.hasHeld && phase.kind !== 'mitigation') run.failedCheck ??= step;
     isStopped ||= !end.goesOn;
@@ -76,6 +76,7 @@ export async function runUnattended(
       captured,
       noAnswer,
       refusal,
+      isRolledBack,
       undoValues: await read(visited.undoNames),
     };
   };
@@ -116,7 +117,9 @@ async function take(
   run: RunState,
   visit: StepVisit,
   shell: PhaseShell,
-): Promise<StepEnd & Pick<StepResult, 'row' | 'captured' | 'noAnswer' | 'refusal'>> {
+): Promise<
+  StepEnd & Pick<StepResult, 'row' | 'captured' | 'noAnswer' | 'refusal' | 'isRolledBack'>
+> {
   const { phase, step } = visit;
   const { session, read, limit } = shell;
   if (step.skipReason !== undefined) {
@@ -171,13 +174,14 @@ async function take(
   const report = await auditStep(run, step, plain, read);
   const caveat = visit.undoes && describeCaveat(visit.undoes.change);
   const caveats = [...replaced.values(), ...(caveat ? [caveat] : [])];
-  const warnings = [...(report.warnings ?? []), ...caveats.map((text) => masker.mask(text))];
-  run.finish(warnings.length > 0 ? { ...report, warnings } : report, visit);
+  const warnings = caveats.map((text) => masker.mask(text));
+  run.finish(addWarnings(report, warnings), visit);
+  if (report.rolledBack) return { ...end, isRolledBack: true };
   // A change that was refused has nothing to undo.
   if (!end.hasHeld || end.refusal !== undefined) return end;
-  const undone = await proveUndo(run, visit, end.row, async (undo) => {
+  const undone = await proveUndo(run, visit, end.row, async (undo, doubts) => {
     const ran = await run.intervene(undefined, () => run.execute(phase, undo, session, limits));
-    run.finish(ran.report, visit);
+    run.finish(addWarnings(ran.report, ran.hasHeld ? doubts : []), visit);
     return ran;
   });
   if (undone?.hasHeld === false) return undone;
@@ -187,6 +191,11 @@ async function take(
   }
   run.isAbandoned = shouldInterrupt(run, visit);
   return end;
+}
+
+function addWarnings(report: StepReport, added: readonly string[]): StepReport {
+  if (added.length === 0) return report;
+  return { ...report, warnings: [...(report.warnings ?? []), ...added] };
 }
 
 /** The reason why the step must not run, if it lacks a variable. */

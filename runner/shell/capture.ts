@@ -13,7 +13,8 @@ export interface Captured {
 
 /** Keeps the first `limit` bytes and counts the rest. */
 export class Capture {
-  readonly #limit: number;
+  readonly #usualLimit: number;
+  #limit: number;
   readonly #onOverflow: (() => void) | undefined;
   #chunks: Buffer[] = [];
   #kept = 0;
@@ -21,8 +22,14 @@ export class Capture {
 
   /** `onOverflow` is called whenever bytes are dropped. */
   constructor(limit: number = keptBytesDefault, onOverflow?: () => void) {
+    this.#usualLimit = limit;
     this.#limit = limit;
     this.#onOverflow = onOverflow;
+  }
+
+  /** Holds until the next `take`. */
+  raiseLimit(limit: number): void {
+    this.#limit = Math.max(this.#limit, limit);
   }
 
   push(chunk: Buffer): void {
@@ -41,6 +48,7 @@ export class Capture {
     // Most output is short and arrives in one chunk, which needs no copy.
     const bytes = second === undefined ? first : Buffer.concat(this.#chunks);
     const captured = { bytes, dropped: this.#dropped };
+    this.#limit = this.#usualLimit;
     this.#chunks = [];
     this.#kept = 0;
     this.#dropped = 0;

@@ -3,8 +3,10 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { Observation } from '../model/observation.ts';
 import type { AttemptReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
+import { isJudgedBeforeCommit } from '../model/transaction.ts';
 import { tightestLimit } from './attempt-limit.ts';
 import { executeBackground } from './background.ts';
+import { OpenTransaction } from './open-transaction.ts';
 import { Repetition, type Tried } from './repetition.ts';
 import type { Attempt } from './session.ts';
 import { emptyObservation } from './shell-session.ts';
@@ -35,19 +37,33 @@ export async function executeStep(step: Step, context: StepContext): Promise<Ste
   for (;;) {
     const attemptAt = performance.now();
     const mode = isRepeated ? (attempts.length === 0 ? 'repeatable' : 'again') : 'once';
-    const beginBy = repetition.beginBy;
-    const ran = withoutChecks(await context.session.run(attemptOf(step, mode, beginBy, context)));
+    const attempt = attemptOf(step, mode, repetition.beginBy, context);
+    const ran = withoutChecks(await context.session.run(attempt));
+    const transaction = findTransaction(step, attempt, ran, context);
     const observation = isRepeated ? ran : await withMissingStarts(step, ran, context);
     const tried = { observation, verdict: await context.judge(step, observation) };
     attempts.push(report(tried, startedAt, attemptAt));
     if (isRepeated) context.onAttempt(attempts.length, tried.verdict);
     const next = repetition.afterAttempt(tried, performance.now());
-    if (next.kind === 'over') return finish(next.tried);
+    if (next.kind === 'over') return { ...finish(next.tried), ...transaction };
     // The signal ends the pause early. The next attempt reports the interruption.
     await pause(next.pauseMs, undefined, context.signal ? { signal: context.signal } : {}).catch(
       () => undefined,
     );
   }
+}
+
+/** Such a step reports the exit code 0 only when it waits for its verdict. */
+function findTransaction(
+  step: Step,
+  attempt: Attempt,
+  observation: Observation,
+  { session }: StepContext,
+): Pick<StepExecution, 'transaction'> {
+  if (!isJudgedBeforeCommit(step)) return {};
+  const { ending } = observation;
+  const isOpen = ending.kind === 'completed' && ending.exitCode === 0;
+  return { transaction: isOpen ? new OpenTransaction(session, attempt, observation) : 'abandoned' };
 }
 
 async function refuse(step: Step): Promise<Observation | undefined> {
@@ -68,7 +84,7 @@ function attemptOf(
 ): Attempt {
   const limit = tightestLimit(step, beginBy, context.runbookLimit);
   return {
-    code: shellTextOf(step),
+    code: shellTextOf(step, { awaitsVerdict: isJudgedBeforeCommit(step) }),
     line: step.codeLine,
     mode,
     limitMs: Math.max(0, limit.leftMs),

@@ -51,7 +51,7 @@ export function duringGrace(graceMs: number): string {
   return `for ((i = 0, ${last}; i < ${Math.ceil(graceMs / 50)} && SECONDS <= t; i++))`;
 }
 
-/** Defines the agent's `__rb_n` and `__rb_k`. */
+/** Defines the agent's `__rb_n`, `__rb_i` and `__rb_k`. */
 export function lastingRequests(graceMs: number): string {
   return [
     ': >"$__rb_d/lasting"',
@@ -59,9 +59,10 @@ export function lastingRequests(graceMs: number): string {
     listNewPids,
     '__rb_n() { __rb_t; [[ $__rb_va ]] || __rb_tp=',
     '  __rb_v "$(<"$__rb_d/pid")" ${__rb_tp:+$__rb_va $__rb_tp}; builtin echo $__rb_vn >>"$__rb_d/lasting"; }',
+    '__rb_i() { __rb_told=yes; __rb_v "$(<"$__rb_d/pid")" && kill -INT $__rb_vs; }',
     '__rb_k() { local b i t p told=(); b=$(<"$__rb_d/pid") || return; builtin printf . >&29',
     // A step that has ended the shell itself was not stopped by anybody.
-    '  kill -0 $b || __rb_n',
+    '  [[ $__rb_told ]] || kill -0 $b || __rb_n',
     // A process that was forked during one look is only seen by the next. Each gets TERM once.
     `  ${duringGrace(graceMs)}; do __rb_v $b || return`,
     '    for p in $__rb_vs; do [[ ${told[p]} ]] || { told[p]=1; kill -TERM $p; kill -CONT $p; }; done',

@@ -27,8 +27,17 @@ export const elsewhereCode = 98;
 /** First byte of an end marker, before the nonce: a control character that does not occur in text output. */
 export const markByte = '\x1e';
 
+/** The byte on the gate says what the shell does: run the next line, repeat this one, or end the transaction that waits. */
+export const gateBytes = { next: 'g', again: 'a', commit: 'c', rollback: 'r' } as const;
+
 /** Pages sign hand-overs and maintenance marks with `$USER`, which cron and containers do not set. */
 export const provideUser = '[[ $USER ]] || builtin export USER="$(command id -un)"';
+
+/**
+ * Bash runs a trap when the program that it waits for has ended. So after Ctrl-C, the end of the shell says that the program
+ * is done, and no further command starts, even if that has exited with 0.
+ */
+export const endAfterInterrupt = "builtin trap 'builtin trap - INT; builtin kill -INT $$' INT";
 
 /** macOS has bash 3.2, which lacks `$BASHPID`. It would run steps, but lose track of their processes. */
 export const refuseOldBash =
@@ -59,6 +68,7 @@ export function preludeLine(names: PreludeNames): string {
     'exec 26<&-',
     `builtin export RB_SESSION=${quoteForBash(names.runId)}`,
     provideUser,
+    endAfterInterrupt,
     'shopt -s expand_aliases',
     `__rb_r=0 __rb_d=${quoteForBash(names.folder)}`,
     // Passes the `$?` of the last step to the next one. With `set -e` that would end the shell.

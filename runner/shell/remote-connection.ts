@@ -16,7 +16,7 @@ export type RemoteOptions = Omit<ShellOptions, 'folder'> & {
 
 /** A marker that has arrived on both streams, so all output before it has arrived too. */
 export interface RemoteMark {
-  readonly kind: 'ready' | 'done' | 'exited';
+  readonly kind: 'ready' | 'done' | 'exited' | 'full';
   /** The version or the exit code. */
   readonly word: string;
   readonly stdout: Captured;
@@ -24,7 +24,12 @@ export interface RemoteMark {
   readonly failures?: Failures;
 }
 
-const kinds: Readonly<Record<string, RemoteMark['kind']>> = { R: 'ready', D: 'done', X: 'exited' };
+const kinds: Readonly<Record<string, RemoteMark['kind']>> = {
+  R: 'ready',
+  D: 'done',
+  X: 'exited',
+  F: 'full',
+};
 
 // Longest part of the connection's last output that is reported, in characters.
 const lastWordsMax = 2000;
@@ -92,6 +97,10 @@ export class RemoteConnection {
 
   send(request: string): void {
     this.#child.stdin?.write(request);
+  }
+
+  raiseOutputLimit(limit: number): void {
+    this.#stdout.raiseLimit(limit);
   }
 
   /** Output of a step that is still running. */

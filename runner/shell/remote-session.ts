@@ -1,14 +1,21 @@
 // A shell on a target behind a command such as `ssh host`, using only its three standard streams.
 import { constants } from 'node:os';
 import type { Ending, Observation } from '../model/observation.ts';
+import { CtrlC } from '../system/ctrl-c.ts';
 import { randomWord } from '../system/random-word.ts';
 import { startDeadline } from './deadline.ts';
 import { settleRequest } from './lasting-processes.ts';
 import { exitLine, exportText, repeatableStepLine, stepLine } from './prelude.ts';
 import { graceDefaultMs } from './process-group.ts';
 import { RemoteConnection, type RemoteMark, type RemoteOptions } from './remote-connection.ts';
-import { againRequest, killRequest, remoteScratch, stepRequest } from './remote-prelude.ts';
-import type { Attempt, Session } from './session.ts';
+import {
+  gateRequest,
+  interruptRequest,
+  killRequest,
+  remoteScratch,
+  stepRequest,
+} from './remote-prelude.ts';
+import { type Attempt, describeStop, type Session, stateBytesMax } from './session.ts';
 import { emptyObservation } from './shell-session.ts';
 
 /** Timeout for connection, login and start of the shell, in milliseconds. */
@@ -20,12 +27,18 @@ const answerLimitMs = 5000;
 // Each repetition adds a nesting level in bash, whose stack is limited.
 const repetitionsPerLine = 1000;
 
+const noRoom =
+  'The step has not run, because the temporary folder on its host is full. Free some space in `/dev/shm` or `$TMPDIR` there';
+
 interface InFlight {
   readonly startedAt: number;
   readonly resolve: (observation: Observation) => void;
   readonly callOff: () => void;
+  readonly readsState: boolean;
   /** Set when the runner ends the step; reported instead of the actual ending. */
   ending?: Ending;
+  /** After Ctrl-C, the runner waits until this is called. */
+  endWait?: () => void;
 }
 
 export class RemoteSession implements Session {
@@ -90,13 +103,15 @@ export class RemoteSession implements Session {
     if (this.#inFlight !== undefined) throw new Error('a session runs one step at a time');
     return new Promise((resolve) => {
       const cancel = startDeadline(attempt.limitMs, () => this.#stop(attempt.endingAtLimit));
-      const onAbort = (): void => this.#stop({ kind: 'interrupted' });
+      const onAbort = (): void => this.#stop({ kind: 'interrupted' }, attempt.signal?.reason);
       attempt.signal?.addEventListener('abort', onAbort, { once: true });
       const callOff = (): void => {
         cancel();
         attempt.signal?.removeEventListener('abort', onAbort);
       };
-      this.#inFlight = { startedAt: performance.now(), resolve, callOff };
+      const readsState = attempt.readsState === true;
+      this.#inFlight = { startedAt: performance.now(), resolve, callOff, readsState };
+      if (readsState) this.#connection.raiseOutputLimit(stateBytesMax);
       this.#hand(attempt);
     });
   }
@@ -133,9 +148,13 @@ export class RemoteSession implements Session {
   }
 
   #hand(attempt: Attempt): void {
+    if (attempt.mode === 'commit' || attempt.mode === 'rollback') {
+      this.#connection.send(gateRequest(attempt.mode));
+      return;
+    }
     if (attempt.mode === 'again' && this.#repetitions < repetitionsPerLine) {
       this.#repetitions += 1;
-      this.#connection.send(againRequest);
+      this.#connection.send(gateRequest('again'));
       return;
     }
     this.#repetitions = 0;
@@ -184,6 +203,12 @@ export class RemoteSession implements Session {
       return;
     }
     const step = this.#inFlight;
+    step?.endWait?.();
+    if (mark.kind === 'full') {
+      this.#lostBecause = noRoom;
+      if (step !== undefined) this.#finish(step, { kind: 'no-shell', reason: noRoom }, mark);
+      return;
+    }
     if (mark.kind === 'done') {
       // If the step is being ended, the end of the shell is still to come.
       if (step !== undefined && step.ending === undefined)
@@ -199,6 +224,7 @@ export class RemoteSession implements Session {
   /** The connection has ended. Unless that was intended, the current step has no verdict. */
   #onEnd(exitCode: number | null): void {
     const step = this.#inFlight;
+    step?.endWait?.();
     const output = this.#connection.takeOutput();
     this.#lastWords = this.#connection.lastWords(output.stderr) || `exit code ${exitCode}`;
     const reason = `Lost the connection to the target: ${this.#lastWords}`;
@@ -206,18 +232,29 @@ export class RemoteSession implements Session {
     if (step !== undefined) this.#finish(step, step.ending ?? { kind: 'no-shell', reason }, output);
   }
 
-  #stop(ending: Ending): void {
+  #stop(ending: Ending, cause?: unknown): void {
     const step = this.#inFlight;
+    step?.endWait?.();
     if (step === undefined || step.ending !== undefined) return;
     step.ending = ending;
-    this.#lostBecause = 'The shell was stopped together with the previous step';
+    this.#lostBecause = describeStop(step);
+    void this.#endShell(step, cause);
+  }
+
+  /** After Ctrl-C, first waits for the end of the step or for one of its limits. */
+  async #endShell(step: InFlight, cause: unknown): Promise<void> {
     const exited = new Promise<void>((resolve) => {
       this.#onExited = resolve;
     });
+    if (cause instanceof CtrlC) {
+      const { promise, resolve } = Promise.withResolvers<void>();
+      step.endWait = resolve;
+      this.#connection.send(interruptRequest);
+      await cause.waitFor(promise);
+    }
     this.#connection.send(killRequest);
-    void this.#within(this.#graceMs + answerLimitMs, exited).then((isAnswered) =>
-      isAnswered ? undefined : this.#connection.cut(this.#graceMs),
-    );
+    const isAnswered = await this.#within(this.#graceMs + answerLimitMs, exited);
+    if (!isAnswered) await this.#connection.cut(this.#graceMs);
   }
 
   /** False if the limit was reached first. */

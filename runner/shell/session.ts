@@ -5,13 +5,29 @@ export interface Attempt {
   readonly code: string;
   /** Line of the first command in the Markdown file. */
   readonly line: number;
-  /** `again` repeats the code of the preceding `repeatable` attempt. */
-  readonly mode: 'once' | 'repeatable' | 'again';
+  /**
+   * `again` repeats the code of the preceding `repeatable` attempt. `commit` and `rollback` answer the preceding attempt,
+   * which is an SQL change that waits for its verdict.
+   */
+  readonly mode: 'once' | 'repeatable' | 'again' | 'commit' | 'rollback';
   /** Time limit in milliseconds; when it is reached, `ending` is reported. */
   readonly limitMs: number;
   readonly endingAtLimit: Ending;
+  /** With a `CtrlC` as its reason, the step's programs get SIGINT, and may take until the time limit to end. */
   readonly signal?: AbortSignal | undefined;
+  /** The runner asks for the shell's variables, which may be much larger than the output of a step. Default false. */
+  readonly readsState?: boolean;
 }
+
+/** Says why a shell takes no more steps after the runner has ended this attempt. */
+export function describeStop({ readsState }: Pick<Attempt, 'readsState'>): string {
+  return readsState
+    ? `The shell did not give its variables in time, or they have more than ${stateBytesMax / 2 / 1024 ** 2} MiB. Keep large data in a file`
+    : 'The shell was stopped together with the previous step';
+}
+
+/** The limit for an answer about the shell's variables, in which each value stands twice. */
+export const stateBytesMax = 128 * 1024 ** 2;
 
 export interface Session {
   /** Resolves when the shell is ready, or with the reason why it is not. */

@@ -12,7 +12,7 @@ import {
   writeSync,
 } from 'node:fs';
 import type { Duplex } from 'node:stream';
-import { preludeLine } from './prelude.ts';
+import { gateBytes, preludeLine } from './prelude.ts';
 import { startBash } from './start-bash.ts';
 import { writeDirectly } from './write-directly.ts';
 
@@ -39,9 +39,6 @@ export interface ShellOptions {
   /** Cancels the start. Has no effect once the shell is ready. */
   readonly signal?: AbortSignal | undefined;
 }
-
-/** `next` lets the next line run, `again` repeats the step on this line. */
-const gateBytes = { next: Buffer.from('g'), again: Buffer.from('a') } as const;
 
 export interface ShellExit {
   readonly exitCode: number | null;

@@ -1,12 +1,13 @@
 // A bash process that runs steps one after the other. Working directory, variables, functions and options persist.
 import { rmSync } from 'node:fs';
 import type { Ending, Observation } from '../model/observation.ts';
+import { CtrlC } from '../system/ctrl-c.ts';
 import { randomWord } from '../system/random-word.ts';
 import { startDeadline } from './deadline.ts';
 import { elsewhereCode, exitLine, exportText, repeatableStepLine, stepLine } from './prelude.ts';
-import { endProcessGroup, graceDefaultMs } from './process-group.ts';
+import { endProcessGroup, graceDefaultMs, signalProcess } from './process-group.ts';
 import { quoteForBash } from './quote.ts';
-import type { Attempt } from './session.ts';
+import { type Attempt, describeStop, stateBytesMax } from './session.ts';
 import { type ShellExit, type ShellOptions, ShellProcess } from './shell-process.ts';
 import { ShellStreams } from './shell-streams.ts';
 
@@ -23,8 +24,11 @@ interface InFlight {
   /** The ending to report if the attempt is still running then. */
   readonly ending: Ending;
   readonly resolve: (observation: Observation) => void;
+  readonly readsState: boolean;
   /** The runner is killing the attempt, so its own result is ignored. */
   isStopping: boolean;
+  /** After Ctrl-C, the runner waits until this is called. */
+  endWait?: () => void;
 }
 
 export class ShellSession {
@@ -115,8 +119,10 @@ export class ShellSession {
         endsAt,
         ending: attempt.endingAtLimit,
         resolve,
+        readsState: attempt.readsState === true,
         isStopping: false,
       };
+      if (attempt.readsState) this.#streams.raiseOutputLimit(stateBytesMax);
       this.#listenTo(attempt.signal);
       this.#watchFor(endsAt);
       this.#hand(attempt);
@@ -158,7 +164,7 @@ export class ShellSession {
     this.#heard = signal;
   }
 
-  readonly #onAbort = (): void => this.#stop({ kind: 'interrupted' });
+  readonly #onAbort = (): void => this.#stop({ kind: 'interrupted' }, this.#heard?.reason);
 
   async #close(): Promise<void> {
     const failure = await this.#start;
@@ -178,6 +184,10 @@ export class ShellSession {
   }
 
   #hand(attempt: Attempt): void {
+    if (attempt.mode === 'commit' || attempt.mode === 'rollback') {
+      this.#process.passGate(attempt.mode);
+      return;
+    }
     const isRepetition = attempt.mode === 'again' && this.#repetitions < repetitionsPerLine;
     if (isRepetition) {
       this.#repetitions += 1;
@@ -229,6 +239,7 @@ export class ShellSession {
 
   #onMark(exitCode: number): void {
     const step = this.#inFlight;
+    step?.endWait?.();
     if (step === undefined || step.isStopping) return;
     this.#finish(step, { kind: 'completed', exitCode });
   }
@@ -238,18 +249,30 @@ export class ShellSession {
       'The previous step ended the shell: put `exit`, `exec` and `set -e` in parentheses';
     await this.#streams.drain();
     const step = this.#inFlight;
+    step?.endWait?.();
     if (step !== undefined && !step.isStopping)
       this.#finish(step, { kind: 'shell-exited', ...exit });
   }
 
-  #stop(ending: Ending): void {
+  #stop(ending: Ending, cause?: unknown): void {
     const step = this.#inFlight;
+    step?.endWait?.();
     if (step === undefined || step.isStopping) return;
     step.isStopping = true;
-    this.#lostBecause = 'The shell was stopped together with the previous step';
-    void this.#endGroup()
+    this.#lostBecause = describeStop(step);
+    void this.#letEnd(step, cause)
+      .then(() => this.#endGroup())
       .then(() => this.#streams.drain())
       .then(() => this.#finish(step, ending));
+  }
+
+  /** After Ctrl-C, waits for the end of the step or for one of its limits. */
+  async #letEnd(step: InFlight, cause: unknown): Promise<void> {
+    const { group } = this.#process;
+    if (!(cause instanceof CtrlC) || group === undefined) return;
+    const { promise, resolve } = Promise.withResolvers<void>();
+    step.endWait = resolve;
+    if (signalProcess(-group, 'SIGINT')) await cause.waitFor(promise);
   }
 
   async #endGroup(): Promise<void> {

@@ -24,7 +24,7 @@ const allNames = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz_']
   .map((first) => `"\${!${first}@}"`)
   .join(' ');
 
-/** Undefined if the shell does not answer, or holds more than a step may print. */
+/** Undefined if the shell does not answer, or holds more than `stateBytesMax`. */
 export async function readState(session: Session): Promise<ShellState | undefined> {
   const mark = `@${randomWord()}@`;
   const output = await runQuietly(printText(mark), session);
@@ -83,7 +83,14 @@ export async function restoreParts(
 export async function runQuietly(code: string, session: Session): Promise<string | undefined> {
   if (session.isLost) return undefined;
   const endingAtLimit = { kind: 'deadline', limit: 'attempt', limitMs } as const;
-  const attempt = { code, line: 1, mode: 'once', limitMs, endingAtLimit } as const;
+  const attempt = {
+    code,
+    line: 1,
+    mode: 'once',
+    limitMs,
+    endingAtLimit,
+    readsState: true,
+  } as const;
   const { ending, stdout } = await session.run(attempt);
   return ending.kind === 'completed' ? Buffer.from(stdout).toString('latin1') : undefined;
 }

@@ -45,6 +45,10 @@ export class ShellStreams {
     this.#error = new Pipe(`${folder}/e`, (chunk) => this.#stderr.push(chunk));
   }
 
+  raiseOutputLimit(limit: number): void {
+    this.#stdout.raiseLimit(limit);
+  }
+
   takeOutput(): Captured {
     return this.#stdout.take();
   }

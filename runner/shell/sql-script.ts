@@ -37,6 +37,38 @@ export function writeSqlScript(step: Step, sql: SqlFacts): readonly string[] {
   return [...parts, text];
 }
 
+/** Quotes the rest of a step after its `\q`. */
+const skipQuote = '$__rb_skipped$';
+
+/**
+ * Returns the two parts of a change that waits for its verdict. After the second, psql prints `readyMark` on both streams.
+ *
+ * A `\q` must lead to that place too. Only psql knows whether one inside `\if` is reached, and it expands a variable only
+ * then. That opens a string, which takes in the rest of the step and is discarded. Otherwise, its end is a comment.
+ */
+export function writeScriptUntilVerdict(step: Step, sql: SqlFacts): readonly string[] {
+  const { code, codeLine } = step;
+  let text = `\\unset QUIET${'\n'.repeat(codeLine - 1)}`;
+  let from = 0;
+  for (const end of sql.ends) {
+    const isLast = end.at === code.length;
+    text += `${code.slice(from, end.at)}${isLast ? '\n' : ''}${writeEnd(end, sql)}`;
+    if (!isLast) text += `\\set __rb_skip '${skipQuote}' \\\\ :__rb_skip `;
+    from = end.at;
+  }
+  // `\o` ends a redirection, after which psql would not flush its standard output.
+  const report = `\\o \\echo ${readyMark} \\warn ${readyMark}`;
+  return [
+    `${writeOpening(step, sql)} \\warn ${readyMark}`,
+    `${text}-- ${skipQuote} \\r\n${report}`,
+  ];
+}
+
+/** Returns the last part after `writeScriptUntilVerdict`. It quits, because a `\q` may have left an `\if` open. */
+export function writeVerdict(statement: 'COMMIT' | 'ROLLBACK'): string {
+  return `${statement}; \\warn ${doneMark} \\q`;
+}
+
 /** Sends the step's last statement, and keeps what follows out of the output. */
 function writeEnd(
   { lacksSemicolon }: SqlFacts['ends'][number],

@@ -7,17 +7,20 @@ import { feedSqlStep } from './sql-session.ts';
 import { runWatched } from './watch/checks.ts';
 import { insertChecks } from './watch/insert-checks.ts';
 
-/** Bash code that executes the step in a shell that has the functions of `defineChecks`. */
-export function shellTextOf(step: Step): string {
+/**
+ * Bash code that executes the step in a shell that has the functions of `defineChecks`. With `awaitsVerdict`, an SQL change
+ * stops before its `COMMIT`, which only a session can answer.
+ */
+export function shellTextOf(step: Step, { awaitsVerdict = false } = {}): string {
   if (step.language === 'text') throw new Error('Cannot execute a step by hand');
-  return step.language === 'shell' ? watchedTextOf(step) : clientTextOf(step);
+  return step.language === 'shell' ? watchedTextOf(step) : clientTextOf(step, awaitsVerdict);
 }
 
 /**
  * The client does not start while a variable of its own or of the query is not set: `psql -h ''` would go to the local
  * server. A here-document would need room on the disk, so the step comes through a pipe.
  */
-function clientTextOf(step: Step): string {
+function clientTextOf(step: Step, awaitsVerdict: boolean): string {
   const command = findCommand(step);
   if (command === undefined) {
     const problem = `\`clients\` of the config has no \`${nameClient(step)}\``;
@@ -25,8 +28,8 @@ function clientTextOf(step: Step): string {
   }
   const start = (line: string) => `\\builtin eval ${quoteForBash(line)}`;
   // Without a terminal, psql would take the first line of the step for a password.
-  if (step.sql)
-    return `(set -u; ${feedSqlStep(step, step.sql, start(`${command} --no-password`))})`;
+  const client = start(`${command} --no-password`);
+  if (step.sql) return `(set -u; ${feedSqlStep(step, step.sql, client, awaitsVerdict)})`;
   return `(set -u; builtin printf '%s\\n' ${quoteForBash(atItsLine(step))} | ${start(command)})`;
 }
 

@@ -5,6 +5,7 @@ import type { Step } from '../model/runbook.ts';
 import type { Verdict } from '../model/verdict.ts';
 import type { RunbookLimit } from './attempt-limit.ts';
 import type { BackgroundJob } from './background-shell.ts';
+import type { OpenTransaction } from './open-transaction.ts';
 import type { Session } from './session.ts';
 
 export interface StepContext {
@@ -23,4 +24,9 @@ export interface StepExecution {
   readonly observation: Observation;
   readonly attempts: readonly AttemptReport[];
   readonly durationMs: number;
+  /**
+   * Only a step that is judged before its commit has this. The caller must end an open one before the shell's next step.
+   * With `abandoned`, psql has ended without a `COMMIT`.
+   */
+  readonly transaction?: OpenTransaction | 'abandoned';
 }

@@ -4,6 +4,7 @@ import { isImported } from '../../model/imported.ts';
 import type { Plan } from '../../model/plan.ts';
 import { type RunbookReport, waitsForPerson } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
+import { isJudgedBeforeCommit } from '../../model/transaction.ts';
 import { hasOwnTrouble } from '../../results/report/name.ts';
 import type { AfterStepHook } from '../../run/after-step.ts';
 import type { StepGate } from '../../run/context.ts';
@@ -24,6 +25,8 @@ export async function runPage(
     readonly engine: Engine;
     readonly signal: AbortSignal;
     readonly gate?: StepGate | undefined;
+    /** The step whose new output the user has accepted with `--step`. */
+    readonly accepted?: string | undefined;
   },
   settle: AfterStepHook,
 ): Promise<PageRuns> {
@@ -43,7 +46,9 @@ export async function runPage(
     reports.push(report);
     const refusal = signal.aborted ? 'Interrupted' : refusalOf(report);
     if (refusal !== undefined) return { reports, refusal };
-    const stop = explainStop(report, plan, failedChecks, heldBack);
+    const stop =
+      explainRollback(plan, failedChecks, context.accepted) ??
+      explainStop(report, plan, failedChecks, heldBack);
     if (stop !== undefined) return { reports, refusal: stop, isHeldBack: true };
   }
   return { reports };
@@ -82,6 +87,22 @@ function refusalOf(report: RunbookReport): string | undefined {
 
 const onFixture = '; on a fixture, the run would go on';
 
+/** The sample of an SQL change limits what it may do, so it stays unless a fixture has taken the change. */
+function explainRollback(
+  plan: Plan,
+  failedChecks: ReadonlyMap<Step, string>,
+  accepted: string | undefined,
+): string | undefined {
+  const [step, file] = [...failedChecks].find(([each]) => isJudgedBeforeCommit(each)) ?? [];
+  if (step === undefined || plan.fixture !== undefined || step.id === accepted) return undefined;
+  return `Step \`${step.id}\` (${file}:${step.span.line}) failed, and the run has ended there; if its new output is right, ${advise(plan, step, file)}${onFixture}`;
+}
+
+function advise(plan: Plan, step: Step, file: string | undefined): string {
+  const isOnPath = file === plan.runbook.file && step.remedy === undefined;
+  return isOnPath ? `take it with \`--step ${step.id}\`` : 'correct the sample yourself';
+}
+
 /** The sample of a check stays too: it may be the guard of a change, and would let the next run through. */
 function explainStop(
   report: RunbookReport,
@@ -96,8 +117,7 @@ function explainStop(
     const below = heldBack
       ? `so the change \`${heldBack.change.id}\` below it was not run`
       : 'and a person takes over below it';
-    const isOnPath = file === plan.runbook.file && check.remedy === undefined;
-    const advice = isOnPath ? `take it with \`--step ${check.id}\`` : 'correct the sample yourself';
+    const advice = advise(plan, check, file);
     return `Step \`${check.id}\` (${file}:${check.span.line}) failed, ${below}; if its new output is right, ${advice}${heldBack ? onFixture : ''}`;
   }
   // No sample makes a remedy help, or a page escalate.

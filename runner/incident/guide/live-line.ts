@@ -3,6 +3,7 @@
 import stringWidth from 'string-width';
 import { formatTime } from '../../results/report/format-time.ts';
 import { safeLine } from '../../results/report/safe-lines.ts';
+import { waitingNote } from '../../system/ctrl-c.ts';
 import type { Terminal } from '../../system/terminal.ts';
 
 const refreshMs = 1000;
@@ -15,6 +16,7 @@ export class LiveLine {
   readonly #startedAt = performance.now();
   readonly #timer: NodeJS.Timeout;
   #note = '';
+  #isEnding = false;
 
   /** `isLive` false: the terminal cannot overwrite a line, so it is printed only once. */
   constructor(terminal: Terminal, options: { isLive: boolean; dim: (text: string) => string }) {
@@ -28,7 +30,14 @@ export class LiveLine {
   /** Shows the result of the last attempt. */
   note(text: string): void {
     this.#note = safeLine(text);
-    if (this.#timer.hasRef()) this.#show();
+    if (this.#timer.hasRef() && !this.#isEnding) this.#show();
+  }
+
+  /** Says that the step has got a Ctrl-C, and has not ended yet. */
+  awaitEnd(): void {
+    clearInterval(this.#timer);
+    this.#isEnding = true;
+    void this.#terminal.print(`${erase}${this.#dim(`  … ${waitingNote}.`)}\n`);
   }
 
   end(): void {

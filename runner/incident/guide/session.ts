@@ -11,6 +11,7 @@ import { formatTime } from '../../results/report/format-time.ts';
 import { safeLine } from '../../results/report/safe-lines.ts';
 import { formatTrouble } from '../../results/report/step-trouble.ts';
 import type { Passing, RanStep, StepDecision, StepTurn } from '../../run/step-controller.ts';
+import { interruptWith } from '../../system/ctrl-c.ts';
 import type { Brief } from '../live/briefer.ts';
 import { undoesBeforeRetry } from '../live/undo-notes.ts';
 import { nameOf } from '../screens/step-place.ts';
@@ -239,7 +240,7 @@ export class GuideSession {
     const ran = await terminal
       .duringWork(
         () => recorder.run(turn, () => turn.run({ signal: stop.signal, reply })),
-        () => stop.abort(),
+        interruptWith(stop, () => live.awaitEnd()),
       )
       .finally(() => live.end());
     this.#live = undefined;

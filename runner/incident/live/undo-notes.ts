@@ -30,11 +30,11 @@ export function undoesBeforeRetry({ walk, phase, step }: StepTurn): boolean {
 
 /** `hasRun`: whether the current step was begun. */
 export function mayRequestUndo(
-  { walk: { program, state }, step, file, undoes }: StepTurn,
+  { walk: { program, state }, step, file, undoes, isRolledBack }: StepTurn,
   hasRun: boolean,
 ): boolean {
   if (undoes !== undefined || state.stack.length === 0 || program.source.undoneSteps) return false;
-  const own = hasRun && isChange(step) ? [{ file, step: step.id }] : [];
+  const own = hasRun && isChange(step) && !isRolledBack() ? [{ file, step: step.id }] : [];
   return canUndo(program, [...own, ...listLatestChanges(state)]);
 }
 

@@ -4,7 +4,7 @@ import type { Change } from '../../model/change.ts';
 import type { Step } from '../../model/runbook.ts';
 import { haveSameElements, readUndoValues, type WalkCursor } from './cursor.ts';
 import type { PageLibrary } from './library.ts';
-import { isDone, type LoggedVisit } from './visit.ts';
+import { isDone, isRolledBack, type LoggedVisit } from './visit.ts';
 
 /**
  * Returns the cursor of a visit, with the changes that were copied or have failed since the last step that passed. They
@@ -22,7 +22,7 @@ export function addCopiedChanges(
   const { clock, changes } = before.state;
   const added = [...lastVisits.values()]
     .filter(({ entry }) => entry.kind === 'copy' || entry.outcome !== 'skip')
-    .filter((visit) => !isListed(visit, changes))
+    .filter((visit) => !isListed(visit, changes) && !isRolledBack(earlier, visit))
     .map((visit, index) => ({
       at: clock + index,
       file: visit.file,

@@ -148,6 +148,8 @@ export const entrySchema = z.discriminatedUnion('kind', [
     offersUndo: flag,
     /** It has led nowhere: a background step has failed later, or a command has declined to act or to answer. */
     isNote: flag,
+    /** Its transaction was rolled back, so this try of the change is not in effect. */
+    isRolledBack: flag,
     /** Its shell has ended during the step, so what it has set there is not known. */
     isShellLost: flag,
     /** What the step has changed in its shell. A computed value may be a secret, so most of those are null. */

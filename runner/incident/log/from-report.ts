@@ -24,6 +24,7 @@ export async function createIncidentLink(
       outcome: findOutcome(step),
       row: step.row?.when,
       captured: step.captured,
+      isRolledBack: step.rolledBack,
       output: quote(step),
     };
   });

@@ -24,7 +24,7 @@ import {
 import type { Entry, EntryOf, Incident } from './entries.ts';
 import type { PageLibrary, SiteLibrary } from './library.ts';
 import { findParameter } from './needs.ts';
-import { isDone, type LoggedJump, type LoggedVisit } from './visit.ts';
+import { isDone, isRolledBack, type LoggedJump, type LoggedVisit } from './visit.ts';
 
 export class Replay<Pages extends PageLibrary = SiteLibrary> {
   readonly library: Pages;
@@ -114,8 +114,7 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
         return;
       case 'resume':
         this.#isUndoing = entry.mode === 'undo';
-        if (entry.mode === 'steps')
-          this.cursor = resumeWalk(this.cursor, this.#findTry(this.cursor));
+        if (entry.mode === 'steps') this.#resume();
         return;
       case 'close':
       case 'note':
@@ -125,6 +124,13 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
       default:
         entry satisfies never;
     }
+  }
+
+  /** A try that was rolled back needs no undo before the next one. */
+  #resume(): void {
+    const last = this.visits.at(-1);
+    const isErased = last !== undefined && isRolledBack(this.visits, last);
+    this.cursor = resumeWalk(this.cursor, isErased ? undefined : this.#findTry(this.cursor));
   }
 
   /** An entry is ignored if the pages no longer have its step, or if a runner's log leaves the path that they now take. */
@@ -208,6 +214,7 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
       offersUndo: entry.offersUndo,
       row,
       captured,
+      isRolledBack: isRolledBack([...this.visits, visit], visit),
       undoValues: readUndoValues(withCaptures),
     });
     return { ...visit, variables, row: settleRow(before, step, { row, captured }) };

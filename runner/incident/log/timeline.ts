@@ -154,7 +154,7 @@ function describeResult(entry: EntryOf<'result'>, previous: Entry | undefined): 
     skip: 'skipped',
     unjudged: doubt ? 'questioned' : 'not checked',
   }[outcome];
-  return `${verdict}, ${how}${lead}`;
+  return `${verdict}, ${entry.isRolledBack ? 'rolled back, ' : ''}${how}${lead}`;
 }
 
 export function listValues(values: Readonly<Record<string, string>>): string {

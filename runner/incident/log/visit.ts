@@ -41,6 +41,19 @@ export function isDone({ entry }: LoggedVisit): boolean {
   return entry.kind === 'result' && entry.outcome === 'pass';
 }
 
+/** Returns whether the runner has rolled back every try of the step at which the walk stands. */
+export function isRolledBack(
+  visits: readonly LoggedVisit[],
+  { step, before }: LoggedVisit,
+): boolean {
+  const entries = visits
+    .filter((visit) => visit.step === step && visit.before.state.clock === before.state.clock)
+    .map(({ entry }) => entry);
+  const tries = entries.filter((entry) => entry.kind === 'copy');
+  const rollbacks = entries.filter((entry) => entry.kind === 'result' && entry.isRolledBack);
+  return rollbacks.length > 0 && rollbacks.length >= tries.length;
+}
+
 /** Returns the output of the same step that a click has gone on against, because it had failed or was questioned. */
 export function findOverruled(
   visits: readonly LoggedVisit[],

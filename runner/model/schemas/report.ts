@@ -75,6 +75,10 @@ export const stepSchema = z.object({
     .describe('The message with which its command declined to act, so that a person took over.')
     .exactOptional(),
   timedOut: z.literal(true).describe('Present if it reached its own timeout.').exactOptional(),
+  rolledBack: z
+    .literal(true)
+    .describe('Present if it is an SQL step that has changed nothing, because it was rolled back.')
+    .exactOptional(),
   unchecked: z
     .literal(true)
     .describe('Present if the check ran, and said that it could not look. Its outcome is skip.')

@@ -47,6 +47,8 @@ export interface StepResult {
   readonly noAnswer?: string | undefined;
   /** The message with which the command has declined to act. */
   readonly refusal?: string | undefined;
+  /** Nothing is left of the step, because its transaction was rolled back. */
+  readonly isRolledBack?: boolean | undefined;
   /** The values of `Position.undoNames` after the step. */
   readonly undoValues?: Bindings | undefined;
   /** Those of them that a failed step has left in doubt. */
@@ -154,7 +156,7 @@ function noteStep(draft: Draft, result: StepResult): void {
   );
   if (handed.length > 0) state.assigned = [...state.assigned, ...handed];
   claim(draft, set);
-  if (outcome === 'skip') return;
+  if (outcome === 'skip' || result.isRolledBack) return;
   if (classOf(step) !== 'read-only') state.changedAt = state.clock;
   if (!program.hasUndo || !isChange(step) || program.source.undoneSteps) return;
   const change = {

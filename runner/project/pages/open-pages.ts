@@ -52,6 +52,7 @@ export async function openPages(
     ...(template && { template }),
     ...(alerts && { alerts }),
     clients: settings.config.clients,
+    workingFolder: settings.config.folder,
     ...(settings.config.rules && { rules: settings.config.rules }),
   });
   // Comparing copies needs the Markdown parser, which a run of cached pages does not load otherwise.

@@ -5,6 +5,8 @@ import { UserError } from '../../errors.ts';
 import { jqProblem } from '../../judge/jq/jq.ts';
 import { type Clients, withClients } from '../../model/clients.ts';
 import type { Diagnostic } from '../../model/diagnostic.ts';
+import { allSteps, includeUndos } from '../../model/outline.ts';
+import type { WorkingFolder } from '../../model/plan.ts';
 import type { Runbook } from '../../model/runbook.ts';
 import type { SiteLayout } from '../../model/site.ts';
 import type { SourceSpan } from '../../model/source.ts';
@@ -12,10 +14,12 @@ import type { CheckOptions } from '../../page/check/check-runbook.ts';
 import type { Template } from '../../page/check/template.ts';
 import { readPageBytes } from '../../page/page-bytes.ts';
 import type { ParsedRunbook } from '../../page/parse/parse-runbook.ts';
+import type { FileReader } from '../../page/sql/included-files.ts';
 import { buildId } from '../../system/build-id.ts';
 import { findOriginal } from '../site/layout.ts';
 import type { PageFile } from './collect-files.ts';
 import { fnv1a, openPageCache, type PageCache } from './page-cache.ts';
+import { openSqlFiles } from './sql-files.ts';
 
 export interface LoadOptions {
   readonly cwd: string;
@@ -28,6 +32,8 @@ export interface LoadOptions {
   readonly unsaved?: ReadonlyMap<string, string>;
   readonly site?: SiteLayout | undefined;
   readonly clients?: Clients | undefined;
+  /** Where the shells begin, and so where SQL steps look for their files. Default: `caller`. */
+  readonly workingFolder?: WorkingFolder | undefined;
   /** Severity of single checks. Default: their own. */
   readonly rules?: NonNullable<CheckOptions['rules']>;
 }
@@ -91,8 +97,10 @@ export class PageFiles {
     // Every byte matters for the comparison, including byte order marks and invalid UTF-8.
     const text = Buffer.from(bytes).toString('latin1');
     const cached = this.#cache?.find(key, text);
-    const checked = cached ?? (await readAndCheck(path, bytes, source, rules));
-    if (cached === undefined) this.#cache?.keep(key, text, checked);
+    const readSql = openSqlFiles(absolute, this.#options.cwd, this.#options.workingFolder);
+    const checked = cached ?? (await readAndCheck(path, bytes, source, rules, readSql));
+    if (cached === undefined && !includesFiles(checked.runbook))
+      this.#cache?.keep(key, text, checked);
     const file = {
       absolute,
       source,
@@ -115,21 +123,34 @@ export async function locator({ source }: ReadFile): Promise<(...path: string[])
   return (...path) => locateFrontMatter(source, path);
 }
 
+/** The cache knows only the text of a page. */
+function includesFiles(runbook: Runbook): boolean {
+  return includeUndos(allSteps(runbook)).some(({ sql }) => sql?.included !== undefined);
+}
+
 /** Loads the Markdown parser on first use. */
 async function readAndCheck(
   path: string,
   bytes: Uint8Array,
   source: string,
   rules: CheckOptions,
+  readSql: FileReader,
 ): Promise<ParsedRunbook> {
-  const [{ parseRunbook }, { checkRunbook }, { withRecognisedChanges }, { digestSteps }] =
-    await Promise.all([
-      import('../../page/parse/parse-runbook.ts'),
-      import('../../page/check/check-runbook.ts'),
-      import('../../page/check/changes/recognise.ts'),
-      import('../../page/digests.ts'),
-    ]);
-  const { runbook, diagnostics } = parseRunbook({ path, text: bytes, jqProblem });
+  const [
+    { parseRunbook },
+    { checkRunbook },
+    { withRecognisedChanges },
+    { digestSteps },
+    { withIncludedFiles },
+  ] = await Promise.all([
+    import('../../page/parse/parse-runbook.ts'),
+    import('../../page/check/check-runbook.ts'),
+    import('../../page/check/changes/recognise.ts'),
+    import('../../page/digests.ts'),
+    import('../../page/parse/sql-facts.ts'),
+  ]);
+  const { runbook: parsed, diagnostics } = parseRunbook({ path, text: bytes, jqProblem });
+  const runbook = withIncludedFiles(parsed, readSql);
   const found = checkRunbook(runbook, source, rules);
   return {
     runbook: {

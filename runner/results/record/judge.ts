@@ -40,7 +40,7 @@ export interface Question {
   readonly surroundingsOf: (plan: Plan) => Surroundings;
   /**
    * Whether a run is to stand in for the plan's own, so that it needs the same values, seed and proofs. Otherwise every
-   * run counts, unless a variable is set to another value now.
+   * run counts, unless a variable is set to another value now, and one of them must have the page's defaults.
    */
   readonly isForPlan: boolean;
 }
@@ -122,7 +122,31 @@ function judgeTest(plan: Plan, record: readonly RecordedRun[], question: Questio
     const message = `It has not run with this value of \`${listOthers(newest)[0]}\``;
     if (newest.inputs?.project.config !== undefined) stale.push({ kind: 'variable', message });
   } else if (question.isForPlan) stale.push(...compareCall(plan, own));
+  else
+    stale.push(
+      ...findUntriedDefault(
+        plan,
+        given,
+        record.filter((run) => listOthers(run).length === 0),
+      ),
+    );
   return { plan, runs, stale, untested: [] };
+}
+
+/** A run with `--param` says nothing about the default, which a plain run and a reader take. */
+function findUntriedDefault(
+  { runbook }: Plan,
+  given: RunInputs['given'],
+  runs: readonly RecordedRun[],
+): readonly StaleReason[] {
+  const parameters = runbook.runbook?.parameters ?? [];
+  const withDefault = parameters.flatMap((each) => (each.default === undefined ? [] : each.name));
+  const replaced = runs.map(
+    ({ inputs }) => inputs && withDefault.find((name) => inputs.given[name] !== given[name]),
+  );
+  if (replaced.includes(undefined)) return [];
+  const message = `It has run only with \`--param\`, and not with the default of \`${replaced[0]}\``;
+  return [{ kind: 'variable', message }];
 }
 
 function compareCall({ proofs = [] }: Plan, own: RecordedRun): readonly StaleReason[] {

@@ -7,6 +7,7 @@ import type { Plan } from '../../model/plan.ts';
 import type { Step } from '../../model/runbook.ts';
 import { firstLine, type StaleReason } from '../../model/stale-reason.ts';
 import type { RecordedVisit, Trace } from '../../model/trace.ts';
+import { isErasedByRollback, isJudgedBeforeCommit, mayCommit } from '../../model/transaction.ts';
 import { usedNames } from '../../model/used-names.ts';
 import type { DiffLine } from '../../model/verdict.ts';
 import { digestCommand } from '../../page/digests.ts';
@@ -120,6 +121,10 @@ class Replayer {
     this.#shell.assign(visit.shell);
     const walk = { program: this.#program, state: this.#state };
     const row = settleRow(walk, step, answer);
+    const isRolledBack =
+      isJudgedBeforeCommit(step) &&
+      !mayCommit(step, { ...answer, row }) &&
+      isErasedByRollback(step);
     this.#path.push({ file, step, visit, row, captured: answer.captured });
     this.#told.noteOutput(step, row, visit, this.#state.stack.length - 1);
     return {
@@ -127,6 +132,7 @@ class Replayer {
       ...answer,
       outcome: 'pass',
       row,
+      isRolledBack,
       undoValues: this.#shell.read(position.undoNames),
     };
   }

@@ -8,14 +8,24 @@ import { page, runCli } from '../../runner/cli/run-cli.ts';
 import { block } from '../../support/judge-page.ts';
 import type { Postgresql } from '../../support/postgresql.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { createTables, type DrawnPage, type DrawnStep, failures, pages } from './grammar.ts';
+import {
+  createTables,
+  type DrawnPage,
+  type DrawnStep,
+  failures,
+  pages,
+  sharedFiles,
+  verdicts,
+} from './grammar.ts';
 
 interface Trial extends DrawnPage {
   /** The last step has a failure. */
   readonly fails: boolean;
+  /** What judges the output of the last step. Absent: nothing. */
+  readonly verdict?: (typeof verdicts)[number];
 }
 
-/** Returns a page as it is drawn, and with a failure before each statement in turn. */
+/** Returns a page as it is drawn, with each verdict about its last step, and with a failure before each statement in turn. */
 export async function drawTrials(seed: number): Promise<readonly Trial[]> {
   const sample = await fc.sample(pages, { seed, numRuns: 1 });
   return sample.flatMap((drawn) => {
@@ -26,16 +36,20 @@ export async function drawTrials(seed: number): Promise<readonly Trial[]> {
         return { ...drawn, steps: [...drawn.steps.slice(0, index), last], fails: true };
       }),
     );
-    return [{ ...drawn, fails: false }, ...(drawn.needsOneConnection ? [] : broken)];
+    const judged = verdicts.map((verdict) => ({ ...drawn, fails: false, verdict }));
+    const variants = drawn.needsOneConnection ? [] : [...judged, ...broken];
+    return [{ ...drawn, fails: false }, ...variants];
   });
 }
 
 /** Returns a description of each trial that has ended differently in the runner. */
 export async function listDifferences(trials: readonly Trial[], server: Postgresql, psql: string) {
   const env = { ...server.env, PATH: `${dirname(psql)}:${process.env['PATH']}` };
+  const cwd = await scratchFolder(sharedFiles);
   const feed = (input: string) =>
     execa(psql, ['-XAtq', '-v', 'ON_ERROR_STOP=1'], {
       input,
+      cwd,
       env,
       extendEnv: false,
       reject: false,
@@ -66,8 +80,9 @@ interface Found {
 
 function findProblem(trial: Trial, { codes, outcome, isSame }: Found): string | undefined {
   if (outcome === undefined) return trial.needsOneConnection ? undefined : `refused for ${codes}`;
-  if (outcome !== (trial.fails ? 'fail' : 'pass')) return `wrong outcome ${outcome}`;
-  if (!isSame) return trial.fails ? 'other rows after a failure' : 'other rows after a pass';
+  if (outcome !== (trial.verdict?.outcome ?? (trial.fails ? 'fail' : 'pass')))
+    return `wrong outcome ${outcome}`;
+  if (!isSame) return `other rows after the outcome ${outcome}`;
   const isPartial = trial.steps.some(
     ({ kind, statements }) =>
       kind === 'refused' && /^(?:INSERT|UPDATE|DELETE|COPY|CALL)/.test(statements[0] ?? ''),
@@ -80,6 +95,7 @@ async function runPages(trials: readonly Trial[], env: Readonly<Record<string, s
   const config = { template: [], local: true, env, rules: { 'check/unverified-change': 'off' } };
   const folder = await scratchFolder({
     'runbook.config.mjs': `export const config = ${JSON.stringify(config)};`,
+    ...sharedFiles,
     ...Object.fromEntries(
       trials.map((trial, index) => [files[index], forTable(writePage(trial), `ours${index}`)]),
     ),
@@ -100,22 +116,22 @@ async function runPages(trials: readonly Trial[], env: Readonly<Record<string, s
   };
 }
 
-function writePage({ steps }: Trial): string {
+function writePage({ steps, verdict }: Trial): string {
   const blocks = steps.map((step) => {
     const attribute = step.kind === 'declared' ? ' transaction=none' : '';
     return block(`sql risk=destructive${attribute}`, joinStatements(step).trimEnd());
   });
-  return page(`## Steps\n\n${blocks.join('')}`);
+  return page(`## Steps\n\n${blocks.join('')}${verdict?.below ?? ''}`);
 }
 
-/** Returns what a person types into one session. A step that fails as a whole leaves nothing, so they leave it out. */
-function writeSession({ steps, fails }: Trial): string {
-  const isLeftOut = fails && steps.at(-1)?.kind === 'whole';
+/** Returns what a person types into one session. A step that is refused as a whole leaves nothing, so they leave it out. */
+function writeSession({ steps, fails, verdict }: Trial): string {
+  const isLeftOut = (fails || verdict?.keeps === false) && steps.at(-1)?.kind === 'whole';
   return (isLeftOut ? steps.slice(0, -1) : steps)
     .map((step) => {
       const code = joinStatements(step);
       // Only a transaction allows a savepoint, and `\q` would leave that open.
-      const inTransaction = `BEGIN;\n${code.replace('\\q', 'COMMIT; \\q')}\n;COMMIT;`;
+      const inTransaction = `BEGIN;\n${code.replace('\\q', '; COMMIT; \\q')}\n;COMMIT;`;
       return step.kind === 'whole' && code.includes('SAVEPOINT') ? inTransaction : code;
     })
     .join('\n');

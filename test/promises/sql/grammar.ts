@@ -20,6 +20,12 @@ CREATE PROCEDURE add_row(name text) LANGUAGE plpgsql AS $$ BEGIN EXECUTE format(
 export const createTables = `CREATE TABLE TABLE_NAME (n int, note text); CREATE INDEX TABLE_NAME_n ON TABLE_NAME (n);
 INSERT INTO TABLE_NAME VALUES (1), (2), (3); CREATE TABLE other.TABLE_NAME AS TABLE TABLE_NAME;`;
 
+/** They lie in the folder in which psql starts. The last statement of one lacks its semicolon. */
+export const sharedFiles = {
+  'sql/triple.sql': 'UPDATE :"name" SET n = n * 3;\n\\ir add.sql\n',
+  'sql/add.sql': 'INSERT INTO :"name" VALUES (12)',
+};
+
 /** More than a pipe holds. */
 const manyRows = `4\t${'x'.repeat(100)}\n`.repeat(700);
 
@@ -40,6 +46,7 @@ const change = fc.constantFrom(
   "INSERT INTO TABLE_NAME VALUES (0, :'USER' || :'DBNAME');\n",
   '\\if false\nDELETE FROM TABLE_NAME;\n\\else\nUPDATE TABLE_NAME SET n = -n;\n\\endif\n',
   'UPDATE TABLE_NAME SET n = n + 1 \\; UPDATE TABLE_NAME SET n = n + 1 \\g\n',
+  '\\set name TABLE_NAME\n\\i sql/triple.sql\n',
   'CREATE TEMP TABLE IF NOT EXISTS saved AS SELECT 11 AS n; INSERT INTO TABLE_NAME TABLE saved;\n',
 );
 
@@ -90,6 +97,8 @@ const lastWords = fc.constantFrom(
   ['UPDATE TABLE_NAME SET n = n + 3 -- no semicolon'],
   ['\\if true\n\\q\n\\endif\nDELETE FROM TABLE_NAME;\n'],
   ['\\if false\n\\q\n\\endif\nDELETE FROM TABLE_NAME;\n'],
+  ["\\if true \\q \\else \\endif\nCOPY TABLE_NAME FROM stdin;\n13\tit's\n\\.\n"],
+  ['DELETE FROM TABLE_NAME WHERE n = 2 \\q\nDELETE FROM TABLE_NAME;\n'],
 );
 
 function drawStep(kind: DrawnStep['kind'], ...parts: fc.Arbitrary<string | readonly string[]>[]) {
@@ -131,6 +140,18 @@ export const pages: fc.Arbitrary<DrawnPage> = fc.oneof(
     needsOneConnection: true,
   })),
 );
+
+/** Each follows a step whose statements all succeed. `keeps` says whether a step that takes effect as a whole does so then. */
+export const verdicts = [
+  { below: '```text expect\nUPDATE 77\n```\n', outcome: 'fail', keeps: false },
+  { below: writeTable('`UPDATE 77`', 'Continue'), outcome: 'fail', keeps: false },
+  { below: writeTable('anything else', 'Stop: call the owner'), outcome: 'error', keeps: false },
+  { below: writeTable('anything else', 'Continue'), outcome: 'pass', keeps: true },
+] as const;
+
+function writeTable(when: string, then: string): string {
+  return `| If it reports | Then |\n| --- | --- |\n| \`UPDATE 78\` | Done |\n| ${when} | ${then} |\n`;
+}
 
 /** The server refuses the first two, and psql the others. */
 export const failures = [

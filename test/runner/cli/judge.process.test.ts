@@ -170,3 +170,15 @@ ${fence('bash name=wake risk=mutating', 'test -n "$VALUE" && echo awake > state'
     }
   },
 );
+
+test('a run with `--param` does not stand for one with the default', async () => {
+  const steps = fence('bash risk=read-only', 'echo "$SIZE"') + fence('text expect', '<integer>');
+  const folder = await scratchFolder({
+    'page.md': `---\ntitle: Size\nrunbook:\n  parameters: { SIZE: { description: It., default: '1' } }\n---\n\n${steps}`,
+  });
+  await runCli(folder, ['run', 'page.md', '--param', 'SIZE=2']);
+  const { exitCode, stdout } = await runCli(folder, ['judge', 'page.md']);
+  expect([exitCode, stdout]).toEqual([3, expect.stringContaining('the default of `SIZE`')]);
+  await runCli(folder, ['run', 'page.md']);
+  expect(await runCli(folder, ['judge', 'page.md'])).toMatchObject({ exitCode: 0 });
+});

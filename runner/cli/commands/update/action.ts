@@ -90,7 +90,8 @@ async function runAndSettle(
   await using engine = new Engine({ ...prepared, plans, options, io });
   const maskers = new Set<Masker>();
   const met = new Set(plans.map(({ runbook }) => runbook.file));
-  const ran = await runPage(plans, { engine, gate, signal: io.signal }, async (tried) => {
+  const context = { engine, gate, signal: io.signal, accepted: options.step };
+  const ran = await runPage(plans, context, async (tried) => {
     maskers.add(tried.masker);
     met.add(tried.phase.file);
     return (await files.get(tried.phase.file)?.settle(tried)) ?? { verdict: tried.verdict };

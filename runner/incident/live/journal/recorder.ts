@@ -75,6 +75,7 @@ export class JournalRecorder implements Recorder {
       shell: await this.#describeShell(turn, ran),
       environment: Object.keys(environment).length > 0 ? environment : undefined,
       isNote: (ran.refusal ?? ran.noAnswer) === undefined ? undefined : true,
+      isRolledBack: ran.report.rolledBack,
       isShellLost: ran.isShellLost || undefined,
     });
     return ran;

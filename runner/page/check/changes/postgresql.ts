@@ -2,10 +2,11 @@
 import type { Node } from 'libpg-query';
 import type { RecognisedChange } from '../../../model/runbook.ts';
 import { listCalls, listExecuted } from '../../sql/effects.ts';
+import { changingFunction } from '../../sql/outside-effects.ts';
 import { listEntries } from '../../sql/parser.ts';
 import type { SqlStatement } from '../../sql/script.ts';
 import { destructive, gravest, mutating } from './change.ts';
-import { changingFunction, statementChange } from './sql.ts';
+import { statementChange } from './sql.ts';
 
 /** These may also stand inside another statement, as in `WITH gone AS (DELETE …)`. */
 const writes: Readonly<Record<string, string>> = {

@@ -4,12 +4,13 @@ import { includeUndos } from '../../../model/outline.ts';
 import { listSteps } from '../../../model/run-order.ts';
 import type { RecognisedChange, Runbook, Step } from '../../../model/runbook.ts';
 import { isChange } from '../../../model/step-class.ts';
+import { expandStep, findUnreadFile, locateInStep } from '../../sql/included-files.ts';
 import { listStatements, readSqlScript } from '../../sql/script.ts';
 import { optionValue } from '../shell/inner-commands.ts';
 import { findOuterNames } from '../shell/outer-names.ts';
 import { Scope } from '../shell/scope.ts';
 import { type Offsets, type Traced, traceStep } from '../shell/trace.ts';
-import { gravest, isRehearsal, mutating, type Recogniser } from './change.ts';
+import { destructive, gravest, isRehearsal, mutating, type Recogniser } from './change.ts';
 import { fileChange } from './files.ts';
 import { requestChange } from './http.ts';
 import { optionChange, signalChange } from './options.ts';
@@ -33,7 +34,7 @@ export function withRecognisedChanges(runbook: Runbook): Runbook {
   const found = new Map(tracePage(runbook).map(({ step, changes }) => [step, gravest(changes)]));
   const outer = findOuterNames(runbook).byStep;
   const marked = (step: Step): Step => {
-    const change = found.get(step);
+    const change = gravest([found.get(step), findUnknownChange(step)]);
     const whole = step.undo ? { ...step, undo: marked(step.undo) } : step;
     const classed = change
       ? { ...whole, recognised: { risk: change.risk, command: change.command } }
@@ -62,13 +63,20 @@ export function tracePage(page: Runbook): readonly StepTrace[] {
   });
 }
 
-function listSqlChanges({ code }: Step): readonly FoundChange[] {
-  return listStatements(readSqlScript(code)).flatMap((statement) => {
+function listSqlChanges(step: Step): readonly FoundChange[] {
+  return listStatements(readSqlScript(expandStep(step).code)).flatMap((statement) => {
     const change = findSqlChange(statement);
     if (change === undefined) return [];
     const start = statement.start + locate(change, statement.text);
-    return { ...change, at: { start, end: start + change.command.length } };
+    const at = locateInStep(step.sql?.included, { start, end: start + change.command.length });
+    return { ...change, at };
   });
+}
+
+/** Nobody knows what a file does that cannot be read, so its step is treated like one with `risk=unknown`. */
+function findUnknownChange(step: Step): RecognisedChange | undefined {
+  const unread = findUnreadFile(step);
+  return unread && destructive(`${unread.text}, which cannot be read`);
 }
 
 /**

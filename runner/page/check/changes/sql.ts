@@ -1,6 +1,7 @@
 // Statements that change a database, in the arguments or the input of its client. They are found by their words, because
 // they may be in any dialect and have the variables of a shell. `postgresql.ts` asks the parser about an SQL step.
 import type { RecognisedChange } from '../../../model/runbook.ts';
+import { changingFunction } from '../../sql/outside-effects.ts';
 import { optionValue } from '../shell/inner-commands.ts';
 import { destructive, gravest, mutating, type Recogniser } from './change.ts';
 
@@ -10,9 +11,6 @@ export const databaseClients =
 const destroys = /^(?:drop\s+(?:table|database|schema|keyspace)\b|truncate(?=\s))/i;
 const changes =
   /^(?:insert\s+(?:into|ignore|or)|replace\s+into|merge\s+into|upsert\s+into|delete\s+from|update(?=\s[^;]*\sset\s)|(?:create|alter|drop|rename)(?=\s+(?!temp))|(?:grant|revoke|call|kill|flush|purge|optimize|refresh|reindex|cluster)(?=\s)|vacuum|copy(?=\s+[^\s(]+(?:\s*\([^)]*\))?\s+from\s)|load\s+data|set\s+(?:global|persist)|(?:start|stop|reset)\s+(?:slave|replica|master)|change\s+(?:master|replication))\b/i;
-/** Matches PostgreSQL's functions that change something, such as `pg_terminate_backend`. It allows most of them in a read-only transaction. */
-export const changingFunction =
-  /^(?:pg_(?:terminate_backend|cancel_backend|reload_conf|promote|switch_wal|rotate_logfile|(?:drop|create_\w+|copy_\w+)_replication_slot|sync_replication_slots|replication_slot_advance|logical_slot_get_(?:binary_)?changes|logical_emit_message|replication_origin_(?:create|drop|advance)|wal_replay_(?:pause|resume)|backup_(?:start|stop)|(?:start|stop)_backup|create_restore_point|stat_reset\w*|stat_statements_reset|file_(?:write|rename|unlink))|setval|lo_(?:unlink|export)|dblink_exec)$/i;
 /** Files are not read, but these names say enough. */
 const loadedFile = /dump|backup|restore|migrat|schema|seed|\.gz\b/i;
 const mongoDestroys = /\.(drop|dropDatabase)\(/;

@@ -2,6 +2,7 @@
 import { allSteps, includeUndos } from '../../../model/outline.ts';
 import type { Step } from '../../../model/runbook.ts';
 import { namesSetBy } from '../../../model/step-variables.ts';
+import { expandStep, findUnreadFile, locateInStep } from '../../sql/included-files.ts';
 import { listStatements, readSqlScript, type SqlStatement } from '../../sql/script.ts';
 import { followTransactions, readControl } from '../../sql/transactions.ts';
 import { resultVariables } from '../../sql/variables.ts';
@@ -19,19 +20,35 @@ export function* sql({ runbook, traces, lines }: CheckedPage): Iterable<Violatio
   const steps = traces.flatMap(({ step }) =>
     step.language === 'sql' && !step.isByHand ? step : [],
   );
-  for (const [index, step] of steps.entries()) {
+  const expanded = steps.map(expandStep);
+  yield* steps.flatMap((step) => findUnreadInReadOnly(step, lines));
+  for (const [index, step] of expanded.entries()) {
+    const written = steps[index] ?? step;
     const findings = [
       ...findUnclosed(step),
       ...findValues(step, known),
       ...findEscapes(step),
       ...(step.risk === 'read-only' ? findWritable(step) : findUnbalanced(step)),
       ...findPartialChange(step),
-      ...findLostState(step, steps.slice(index + 1)),
+      ...findLostState(step, expanded.slice(index + 1)),
       ...findFrozenStatistics(step),
     ];
     for (const { at, ...finding } of findings)
-      yield { ...finding, span: codeSpan(lines, step, at) };
+      yield { ...finding, span: codeSpan(lines, written, locateInStep(step.sql?.included, at)) };
   }
+}
+
+function findUnreadInReadOnly(step: Step, lines: CheckedPage['lines']): readonly Violation[] {
+  const unread = step.risk === 'read-only' ? findUnreadFile(step) : undefined;
+  if (unread === undefined) return [];
+  return [
+    {
+      code: 'check/read-only-change',
+      span: codeSpan(lines, step, unread.at),
+      message: `Unexpected \`${unread.text}\` in a read-only step: the file cannot be read here, so nobody knows what it does`,
+      hint: 'name a file of at most 1 MiB by a plain path, put its text into the step, or write `risk=unknown`',
+    },
+  ];
 }
 
 /** psql would take what the runner sends after the step for a part of it. */
@@ -75,7 +92,8 @@ const escapes = [
     hint: 'write a step for each server, and name its client with `client=`',
   },
   {
-    form: /^\\(?:un)?set\s+(?:ON_ERROR_STOP|ON_ERROR_ROLLBACK|AUTOCOMMIT)\b/,
+    // Many files turn `ON_ERROR_STOP` on, as the runner does.
+    form: /^\\(?!set\s+ON_ERROR_STOP\s+(?:on|1|true)$)(?:un)?set\s+(?:ON_ERROR_STOP|ON_ERROR_ROLLBACK|AUTOCOMMIT)\b/,
     reason: 'the runner sets that, so that every error fails the step',
     hint: 'remove the line',
   },

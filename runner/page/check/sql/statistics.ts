@@ -1,10 +1,10 @@
 // Finds a second look at statistics in one transaction, during which PostgreSQL keeps showing the first figures.
 import type { Step } from '../../../model/runbook.ts';
 import { listCalls, listExecuted, listRelations } from '../../sql/effects.ts';
+import { changingFunction } from '../../sql/outside-effects.ts';
 import { findNodes } from '../../sql/parser.ts';
 import { listStatements, readSqlScript, type SqlStatement } from '../../sql/script.ts';
 import { followTransactions, readControl } from '../../sql/transactions.ts';
-import { changingFunction } from '../changes/sql.ts';
 import type { Finding } from './finding.ts';
 
 /** Matches the views and functions that stand still, such as `pg_stat_activity` and `pg_stat_get_numscans`. */

@@ -156,6 +156,19 @@ describe('Ctrl-C', () => {
     ]);
   });
 
+  test('waits for a program that does not end, and kills it the second time', async () => {
+    const stubborn = `bash -c 'trap ": >asked" INT; : >begun; while :; do sleep 0.1; done'`;
+    const folder = await scratchFolder({ ...diskFiles, 'slow.md': slowPage(stubborn) });
+    const screen = openGuide(folder, ['slow.md', '--yes-read-only']);
+    await waitUntil(() => readIfThere(join(folder, 'begun')) !== undefined, 60_000, 'the step');
+    screen.press('C-c');
+    await screen.waitFor('Press Ctrl-C again to kill it');
+    expect(readIfThere(join(folder, 'asked'))).toBe('');
+    screen.press('C-c');
+    await screen.waitFor('! cannot be judged');
+    await screen.waitFor('r retry');
+  });
+
   test('at a question leaves, and says how to go on', async () => {
     const folder = await scratchFolder(files);
     const screen = openGuide(folder, ['disk.md']);

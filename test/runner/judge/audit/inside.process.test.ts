@@ -136,6 +136,12 @@ test('the proof of an undo compares the output too', async () => {
   expect(await run({ steps: steps('true'), options })).toMatchObject({ outcome: 'fail' });
 });
 
+test('an undo is not called proved if the fixture has nothing to compare', async () => {
+  const steps = change('echo admin >> roles', 'changes=output:roles') + block('bash undo', 'true');
+  const { screen } = await run({ steps, audit: '', options: ['--prove', 'undo'] });
+  expect(screen).toContain('This undo is not proved: nothing was compared');
+});
+
 test('a change below Audit is refused', async () => {
   const { screen } = await run({ steps: change('true'), audit: change('touch x') });
   expect(screen).toContain('expected a command that only reads');
