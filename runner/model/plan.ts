@@ -98,6 +98,8 @@ export interface Plan {
   readonly passEnv?: readonly string[];
   /** Where the local shells begin. Absent: `caller`. */
   readonly workingFolder?: WorkingFolder;
+  /** For the `workingFolder` of the caller, that of the run which this one continues. Default: today's. */
+  readonly callersFolder?: string | undefined;
   /** Whether the steps act on a system that nothing puts back afterwards. Absent: no. */
   readonly isLive?: boolean;
   /** Whether the page or the config says `local: true`, so that steps may change the caller's host. Absent: no. */

@@ -85,3 +85,14 @@ function findNeededNames(step: Step): readonly string[] {
   const used = variablesUsedBy(step).map(({ name }) => name);
   return [...new Set([...used, ...compared.map(([, name = '']) => name)])];
 }
+
+/** Returns the definitions of the functions that the code names, and of those that they name in turn. */
+export function listCalledFunctions(
+  code: string,
+  functions: ReadonlyMap<string, string>,
+): readonly string[] {
+  const texts = new Set([code]);
+  for (const text of texts)
+    for (const word of text.split(/[\s;&|()`"']+/)) texts.add(functions.get(word) ?? code);
+  return [...texts].slice(1);
+}

@@ -2,8 +2,8 @@
 import { type Asking, judgeAnswer, judgeGivenAnswer } from '../judge/judge-answer.ts';
 import type { Plan } from '../model/plan.ts';
 import { isQuestion, listChoices, nameAnswer, type Reply } from '../model/question.ts';
-import type { Step } from '../model/runbook.ts';
 import { classOf, isChange } from '../model/step-class.ts';
+import { hasLastingChange } from '../plan/walk/changes.ts';
 import { readInstruction } from './asked-by-hand.ts';
 import type { RunState } from './run-state.ts';
 import type { StepVisit } from './visit.ts';
@@ -41,7 +41,7 @@ export function describeAsking(plan: Plan, file: string, variables: Asking['vari
 }
 
 /** Says why a run stops at a step by hand, and for a question, how to answer it. */
-export function describeUnanswered(step: Step, { scenario }: Plan): string {
+export function describeUnanswered({ step, walk }: StepVisit, { scenario, target }: Plan): string {
   const isAnswerMissing = scenario !== undefined && scenario.facts.answers?.[step.id] === undefined;
   if (!isQuestion(step) || (isChange(step) && !isAnswerMissing))
     return `Step \`${step.id}\` must be done by hand`;
@@ -50,6 +50,9 @@ export function describeUnanswered(step: Step, { scenario }: Plan): string {
   const labels = choices.map(({ label }) => `\`${label}\``).join(' or ');
   if (scenario !== undefined)
     return `Step \`${step.id}\` is a question, and \`answers\` of the scenario lacks ${labels} for it`;
+  // A new run with the answer would come to those changes again.
+  if (target !== undefined && hasLastingChange(walk.program, walk.state))
+    return `Step \`${step.id}\` is a question for a person, who continues this run with \`runbook guide --resume\``;
   const options =
     first?.row === undefined
       ? (first?.fields ?? []).map(({ capture }) => `\`--param ${capture}=…\``).join(' and ')

@@ -41,7 +41,7 @@ export async function takeByHand(
   const isAnswered = reply !== undefined || !isQuestion(step);
   if (run.plan.scenario?.standIn.length && !run.hasStoodIn && isAnswered)
     return await standIn(run, visit, page, means, reply);
-  const reason = describeUnanswered(step, run.plan);
+  const reason = describeUnanswered(visit, run.plan);
   run.tracer?.noteManualStep(phase.file, step, undefined);
   if (run.tracer !== undefined) await means.read(usedNames(step));
   run.handOver('by-hand', reason, visit);

@@ -5,9 +5,10 @@ import type { PlannedPhase } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
 import { decodeArray } from '../model/shell-array.ts';
 import type { ShellParts } from '../model/shell-parts.ts';
-import { assignedNames } from '../model/step-variables.ts';
+import { assignedNames, listCalledFunctions, mayAssign } from '../model/step-variables.ts';
 import type { Bindings } from '../plan/walk/state.ts';
 import { bindText, readBindings } from '../shell/bindings.ts';
+import { prependKubeConfig, readClientSettings } from '../shell/client-settings.ts';
 import type { Session } from '../shell/session.ts';
 import {
   differences,
@@ -18,7 +19,13 @@ import {
 } from '../shell/shell-state.ts';
 import type { RunSessions } from './sessions.ts';
 import { NoShell } from './shells/no-shell.ts';
-import type { InspectOptions, RanStep, ShellLoss, ShellView } from './step-controller.ts';
+import type {
+  InspectOptions,
+  RanStep,
+  ShellClients,
+  ShellLoss,
+  ShellView,
+} from './step-controller.ts';
 import type { RunValues } from './values/values.ts';
 
 export interface LedShellOf {
@@ -108,6 +115,42 @@ export class LedShell {
     const last = this.#known?.last;
     return last ? this.#own().variables.filter((name) => isExported(last, name)) : [];
   };
+
+  readonly listIndirect = ({ language, code }: Step, names: readonly string[]): string[] => {
+    const functions = language === 'shell' ? this.#known?.last.functions : undefined;
+    const called = listCalledFunctions(code, functions ?? new Map());
+    return names.filter((name) => called.some((definition) => mayAssign(definition, name)));
+  };
+
+  readonly clients: ShellClients = {
+    identify: () => this.#session,
+    read: async () => {
+      const [session, last] = [this.#session, this.#known?.last];
+      if (session instanceof NoShell || last === undefined) return undefined;
+      return await readClientSettings(last, session);
+    },
+    set: (bindings) => this.#amend(async (session) => session.prepend(bindText(bindings))),
+    prependKubeConfig: (text) =>
+      this.#amend((session, last) => prependKubeConfig(text, last, session)),
+  };
+
+  /** Changes variables as if the shell had begun with them, so that no journal takes them for a step's. */
+  async #amend(change: (session: Session, last: ShellState) => Promise<void>): Promise<void> {
+    const [session, known] = [this.#session, this.#known];
+    if (session instanceof NoShell || known === undefined) return;
+    const own = this.#own().variables;
+    await change(session, known.last);
+    const last = await this.#read();
+    if (last === undefined) return;
+    const variables = new Map(known.first.variables);
+    for (const name of differences(known.last, last).variables) {
+      if (own.includes(name)) continue;
+      const declaration = last.variables.get(name);
+      if (declaration === undefined) variables.delete(name);
+      else variables.set(name, declaration);
+    }
+    this.#known = { first: { ...known.first, variables }, last };
+  }
 
   readonly bind = async ({ PWD: directory, ...bindings }: Bindings): Promise<void> => {
     await this.inspect({ keepsLoss: true, directory: directory ?? undefined });

@@ -16,7 +16,10 @@ import type { StepVisit } from './visit.ts';
 import { walk } from './walk.ts';
 
 interface LedSteps
-  extends Pick<StepTurn, 'inspect' | 'masker' | 'read' | 'listExported' | 'isOwn'> {
+  extends Pick<
+    StepTurn,
+    'inspect' | 'masker' | 'read' | 'listExported' | 'isOwn' | 'listIndirect' | 'clients'
+  > {
   readonly bind: (bindings: Bindings) => Promise<void>;
   readonly run: (visit: StepVisit, options: RunStepOptions) => Promise<RanStep>;
   /** Returns the report of a step that does not run. */
@@ -57,6 +60,8 @@ export async function runControlled(
             listExported: steps.listExported,
             isOwn: steps.isOwn,
             isRolledBack: () => isRolledBack === true,
+            listIndirect: steps.listIndirect,
+            clients: steps.clients,
             run,
           })
         : undefined;
@@ -68,7 +73,8 @@ export async function runControlled(
     const outcome = ran?.report.outcome ?? 'skip';
     const after = await steps.read(visited.undoNames);
     const failedTry = ran && outcome !== 'pass' && { before, after, isShellLost: ran.isShellLost };
-    const lostNames = failedTry ? listLostNames(visited.step, failedTry) : [];
+    const indirect = steps.listIndirect(visited.step, visited.undoNames);
+    const lostNames = failedTry ? listLostNames(visited.step, { ...failedTry, indirect }) : [];
     const isUnloaded = ran?.isShellLost === true && reliesOnLoad(visited.step);
     const staleNames = isUnloaded
       ? listStaleNames(visited.step, { ...after, ...(await steps.read(steps.listExported())) })

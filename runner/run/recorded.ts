@@ -29,8 +29,8 @@ export async function executeRecorded(
   watched.set(session, shell);
   await shell.refresh();
   const execute = () => run.executeVisit(visit, session, { ...limits, keepsOutput: true });
-  const { read, listExported, isOwn } = shell;
-  const turn = { ...visit, read, listExported, isOwn };
+  const { read, listExported, isOwn, listIndirect, clients } = shell;
+  const turn = { ...visit, read, listExported, isOwn, listIndirect, clients };
   const ran = await recorder.run(turn, () => shell.run(visit.step, {}, execute));
   return keepsOutput ? ran : { ...ran, report: omitOutput(visit.step, ran.report) };
 }

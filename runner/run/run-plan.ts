@@ -322,6 +322,8 @@ class RunbookRun {
       read: shell.read,
       listExported: shell.listExported,
       isOwn: shell.isOwn,
+      listIndirect: shell.listIndirect,
+      clients: shell.clients,
       bind: shell.bind,
     });
     await shell.close();

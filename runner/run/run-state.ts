@@ -4,6 +4,7 @@ import type { Audit } from '../judge/audit/audit.ts';
 import type { Intervention } from '../judge/audit/outage.ts';
 import type { Briefing, Diagnosis } from '../judge/scenario/hand-over.ts';
 import { maskStepReport, maskValues } from '../mask/mask-report.ts';
+import { clientVariables } from '../model/place.ts';
 import { ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import type { HandOver, Omission, StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
@@ -77,12 +78,15 @@ export class RunState {
   /** `--prove again` has interrupted the page. */
   isAbandoned = false;
   #scenarioShell: Session | NoShell | undefined;
-  readonly #environments = new UndoEnvironments();
+  readonly #environments: UndoEnvironments;
 
   constructor(plan: Plan, context: RunbookContext, folder: RunFolder) {
     this.plan = plan;
     this.alert = plan.alert;
     this.context = context;
+    // A run with a journal sends an undo to the place of its change before anybody agrees to it.
+    const hasJournal = (context.recorder ?? context.lead) !== undefined;
+    this.#environments = new UndoEnvironments(hasJournal ? clientVariables : []);
     this.auditSteps = new AuditSteps(this);
     this.values = new RunValues(plan, context.env, context.masker);
     this.sessions = new RunSessions({

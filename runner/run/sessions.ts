@@ -68,8 +68,8 @@ export class RunSessions {
 
   /** The same for all shells of the run. */
   #workingFolder(runFolder: string): string | undefined {
-    const { runbook, workingFolder = 'caller' } = this.#run.plan;
-    if (workingFolder === 'caller') return undefined;
+    const { runbook, workingFolder = 'caller', callersFolder } = this.#run.plan;
+    if (workingFolder === 'caller') return callersFolder;
     if (workingFolder === 'page') return dirname(resolve(runbook.file));
     const folder = join(runFolder, 'work');
     mkdirSync(folder, { recursive: true });

@@ -3,9 +3,11 @@
 import type { Masker } from '../mask/masker.ts';
 import type { Reply } from '../model/question.ts';
 import type { StepReport } from '../model/report.ts';
+import type { Step } from '../model/runbook.ts';
 import type { ShellParts } from '../model/shell-parts.ts';
 import type { Destination } from '../plan/walk/seek.ts';
 import type { Bindings } from '../plan/walk/state.ts';
+import type { ClientSettings } from '../shell/client-settings.ts';
 import type { GateVisit } from './gate-visit.ts';
 import type { StepVisit } from './visit.ts';
 
@@ -70,6 +72,17 @@ export interface ShellView {
   readonly loss?: ShellLoss;
 }
 
+/** What tells the clients in the shell which system to talk to. */
+export interface ShellClients {
+  /** Returns another object once the shell has been replaced. */
+  readonly identify: () => object;
+  /** Resolves to undefined if the shell does not answer. */
+  readonly read: () => Promise<ClientSettings | undefined>;
+  /** Exports and removes variables. They count as the shell's environment, and not as something that a step has set. */
+  readonly set: (bindings: Bindings) => Promise<void>;
+  readonly prependKubeConfig: (text: string) => Promise<void>;
+}
+
 /** The current step. */
 export interface StepTurn extends StepVisit {
   /** Replaces a shell that has ended. The next `run` uses the shell that was inspected, or none. */
@@ -80,6 +93,9 @@ export interface StepTurn extends StepVisit {
   readonly listExported: () => readonly string[];
   /** Whether the variable has been set since the shell began, and so is none of its environment. */
   readonly isOwn: (name: string) => boolean;
+  /** Returns those of the variables that a step may set through the shell's functions. */
+  readonly listIndirect: (step: Step, names: readonly string[]) => string[];
+  readonly clients: ShellClients;
   /** Masks all secrets that the run knows so far. */
   readonly masker: Masker;
   /** Whether the step has run in this turn, and every try was rolled back. */
@@ -110,7 +126,8 @@ export type StepDecision =
 
 export type StepController = (turn: StepTurn) => Promise<StepDecision>;
 
-export type RecordedTurn = StepVisit & Pick<StepTurn, 'read' | 'listExported' | 'isOwn'>;
+export type RecordedTurn = StepVisit &
+  Pick<StepTurn, 'read' | 'listExported' | 'isOwn' | 'listIndirect' | 'clients'>;
 
 /** Why and how a run goes on after a step that has not run, or has not passed. */
 export interface Passing extends Omit<Extract<StepDecision, { kind: 'go-on' }>, 'kind'> {

@@ -16,6 +16,13 @@ export class UndoEnvironments {
   /** By the visit of each change that this process has made, the shell as that left it. */
   readonly #shells = new Map<number, ShellState>();
 
+  readonly #foreign: readonly string[];
+
+  /** Somebody else restores the variables `foreign`. */
+  constructor(foreign: readonly string[]) {
+    this.#foreign = foreign;
+  }
+
   /** `execute` runs the step of the visit. */
   async around<Result>(
     { step, undoes, walk }: StepVisit,
@@ -43,6 +50,7 @@ export class UndoEnvironments {
     // The walk has set the variables that the page names, and a person may have corrected them since.
     const variables = differences(then, now)
       .variables.filter((name) => isExported(then, name) || isExported(now, name))
+      .filter((name) => !this.#foreign.includes(name))
       .filter((name) => !Object.hasOwn(values, name) && !lost.includes(name));
     const parts = { variables, functions: [] };
     await restoreParts(parts, then, session);

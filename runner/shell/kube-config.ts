@@ -10,6 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { findEntry, parseKubeConfigs } from './kube-contexts.ts';
 
 type Environment = Readonly<Record<string, string>>;
 
@@ -38,38 +39,23 @@ export async function testKubeConfig(env: Environment, file: string): Promise<st
   return file;
 }
 
-interface Entry {
-  readonly name?: string;
-  readonly context?: { readonly cluster?: string; readonly user?: string };
-}
-
-type KubeConfig = Partial<Record<'contexts' | 'clusters' | 'users', readonly Entry[]>> | null;
-
-/** As for `kubectl`, the first file that has a name wins. */
 async function extractContext(name: string, files: readonly string[]): Promise<string> {
-  const { parseDocument, stringify } = await import('yaml');
-  const configs: KubeConfig[] = [];
+  const texts: string[] = [];
   for (const file of files) {
     const found = readText(file);
-    if (found.kind !== 'text') continue;
-    const document = parseDocument(await withAbsolutePaths(found.text, dirname(file)));
-    if (document.errors.length === 0) configs.push(document.toJS());
+    if (found.kind === 'text') texts.push(await withAbsolutePaths(found.text, dirname(file)));
   }
-  const pick = (list: keyof NonNullable<KubeConfig>, wanted: string | undefined) =>
-    configs
-      .flatMap((config) => config?.[list] ?? [])
-      .filter((entry) => entry?.name === wanted)
-      .slice(0, 1);
-  const contexts = pick('contexts', name);
-  const context = contexts[0]?.context;
-  if (context === undefined) return '';
+  const configs = await parseKubeConfigs(texts);
+  const entry = findEntry(configs, 'contexts', name);
+  if (entry?.context === undefined) return '';
+  const { stringify } = await import('yaml');
   return stringify({
     apiVersion: 'v1',
     kind: 'Config',
     'current-context': name,
-    contexts,
-    clusters: pick('clusters', context.cluster),
-    users: pick('users', context.user),
+    contexts: [entry],
+    clusters: [findEntry(configs, 'clusters', entry.context.cluster) ?? []].flat(),
+    users: [findEntry(configs, 'users', entry.context.user) ?? []].flat(),
   });
 }
 

@@ -102,6 +102,9 @@ async function holdPage(folder: string, target = 'here') {
   return { child, finish };
 }
 
+const listLocks = (folder: string) =>
+  readdirSync(join(folder, '.runbook/locks')).filter((name) => name.startsWith('runbook-lock'));
+
 const readPostMortem = async (folder: string) =>
   (await runCli(folder, ['journal', journalPath(folder)])).stdout;
 
@@ -180,7 +183,7 @@ test('a run that is killed blocks nobody, and the next one learns what it has le
     /Operator: first-operator .*Outcome: not finished.*Changes in effect: `pause`\n/s,
   );
   const next = await inFolder(folder, ['guide', 'a.md', '--target', 'here'], () => undefined);
-  expect(next).toMatch(/has no end, and its changes are in\s+effect:\s+`pause`/);
+  expect(next).toMatch(/are in\s+effect, and it has not ended well:\s+`pause`/);
   await guide(folder, ['a.md', '--target', 'here', '--undo']);
   expect(effects()).toEqual(['pause', 'resume']);
 });
@@ -190,7 +193,7 @@ test('the command in the refusal ends the lock, and its holder then makes no fur
   const first = await holdPage(folder);
   const { stdout } = await runbook('run a.md --target here');
   process.kill(Number(/`kill (\d+)`/.exec(stdout)?.[1]));
-  await expect.poll(() => readdirSync(join(folder, '.runbook/locks')), patience).toEqual([]);
+  await expect.poll(() => listLocks(folder), patience).toEqual([]);
   const second = await connect(folder, ['--target', 'here'], { path: 'a.md' });
   expect((await second.call('start_runbook', { page: 'a.md' })).isError).toBe(false);
   expect((await first.finish()).stderr).toMatch(/1 change is in effect.*locked on `here` by/s);
@@ -333,7 +336,7 @@ test('a holder that falls silent loses the lock, and makes no further change onc
   await expect.poll(() => readPostMortem(folder), patience).toContain('`wait`');
   first.child.kill('SIGSTOP');
   onTestFinished(() => void first.child.kill('SIGCONT'));
-  await expect.poll(() => readdirSync(join(folder, '.runbook/locks')), patience).toEqual([]);
+  await expect.poll(() => listLocks(folder), patience).toEqual([]);
   const second = await connect(folder, ['--target', 'here'], { path: 'a.md' });
   expect((await second.call('start_runbook', { page: 'a.md' })).isError).toBe(false);
   first.child.kill('SIGCONT');

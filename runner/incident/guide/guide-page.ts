@@ -18,7 +18,7 @@ import {
 } from '../live/accept-resume.ts';
 import { openLibrary } from '../live/aftermath.ts';
 import type { GuideRequest } from '../live/guide-request.ts';
-import { describeCutOff, journalsOf } from '../live/journal/file.ts';
+import { describeCutOff } from '../live/journal/file.ts';
 import {
   describeUndone,
   type Found,
@@ -26,6 +26,8 @@ import {
   findJournalToUndo,
   findLastRun,
 } from '../live/journal/find.ts';
+import { findJournalHome } from '../live/journal/home.ts';
+import { journalsOf } from '../live/journal/list.ts';
 import { passesIn, usualDuration } from '../live/journal/usual-duration.ts';
 import { type LiveRun, listOwnSteps } from '../live/live-run.ts';
 import { type Opening, tellOpening } from '../live/opening.ts';
@@ -113,17 +115,18 @@ async function openEarlierRun(
   { place, pages }: { readonly place: string; readonly pages: PageLibrary },
   asking: Asking,
 ): Promise<Found | undefined> {
-  const { runbook, options, io } = request;
+  const { runbook, options } = request;
+  const home = findJournalHome(request);
   const isRollback = options.rollback === true;
   const wanted = { named: options.journal, isRollback, place, pages, values: options.param ?? {} };
   if (!options.resume && !options.undo) {
-    const last = isRollback ? findLastRun(runbook, wanted, io.cwd) : undefined;
+    const last = isRollback ? findLastRun(runbook, wanted, home) : undefined;
     if (last !== undefined) await askAboutDifferences(last.path, describeUndone(last), asking);
     return undefined;
   }
   const named = takeOverIncident(request, pages, place) ?? wanted.named;
   const find = options.undo ? findJournalToUndo : findJournal;
-  const found = find(runbook, { ...wanted, named }, io.cwd);
+  const found = find(runbook, { ...wanted, named }, home);
   refuseOtherTarget(found, place);
   if (found.isCutOff) await asking.terminal.print(`${describeCutOff(found.path)}\n`);
   return found;
@@ -190,7 +193,7 @@ function lookOf(terminal: Terminal, io: Io): () => ScreenStyle {
   return () => ({ colors, width: Math.max(40, terminal.columns) });
 }
 
-function usualOf({ runbook, io }: GuideRequest): (step: Step) => number | undefined {
-  const passes = passesIn(journalsOf(runbook.file, io.cwd));
+function usualOf(request: GuideRequest): (step: Step) => number | undefined {
+  const passes = passesIn(journalsOf(request.runbook.file, findJournalHome(request)));
   return ({ id }) => usualDuration(passes.get(id) ?? []);
 }

@@ -1,48 +1,49 @@
 // Says what a live run has left behind: the changes that are in effect, and the commands that go on or take them back.
 
+import type { Leftover } from '../../model/leftover.ts';
 import { allSteps } from '../../model/outline.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
 import type { Library } from '../../plan/library.ts';
-import { resolveTarget } from '../../project/config/targets.ts';
 import { findPageUrl } from '../../project/pages/page-url.ts';
 import { count } from '../../results/report/format-time.ts';
 import { safeLine } from '../../results/report/safe-lines.ts';
-import { listRefusedClasses } from '../../run/consent.ts';
 import { createPageProgram } from '../../run/walk.ts';
-import { quoteWord } from '../log/command.ts';
 import { toIncident } from '../log/journal.ts';
 import { PageLibrary } from '../log/library.ts';
 import { encodeIncident } from '../log/link.ts';
 import { Replay } from '../log/replay.ts';
 import { shareIncident } from '../log/share.ts';
+import { writeGuideCommand } from './guide-command.ts';
 import { listChangesInEffect, listUndoneSteps, nameChange } from './journal/changes.ts';
 import type { StoredJournal } from './journal/file.ts';
 import { keptDays, type PrivateValues } from './journal/private-values.ts';
 import { restoreChanges } from './journal/restore-changes.ts';
 import { createRecall } from './journal/undo-values.ts';
 import type { LiveRequest } from './live-request.ts';
+import { hasEndedWell, readLeftRun } from './memory/read-journal.ts';
 import { stepsToUndo } from './rollback.ts';
 import { describeLackOfUndo } from './undo-notes.ts';
 
-interface Leftovers {
+interface Remains {
   readonly privateValues: PrivateValues;
-  /** The earlier run that has kept this one from a change. */
-  readonly halfDone: StoredJournal | undefined;
+  /** What has kept this run from its last step. */
+  readonly blocking: Leftover | undefined;
 }
 
 /** Returns paragraphs of lines, with an empty line above each. A line that begins with spaces must not be wrapped. */
 export async function describeAftermath(
   request: LiveRequest,
   journal: StoredJournal,
-  { privateValues, halfDone }: Leftovers,
+  { privateValues, blocking }: Remains,
 ): Promise<readonly string[]> {
   if (request.options.fixture) return [];
+  const isWorthResuming = !blocking || listChangesInEffect(journal).length > 0;
   const paragraphs = [
     ...describeChanges(request, journal, privateValues),
     ...describePrivateValues(journal, privateValues),
-    ...(halfDone
-      ? describeHalfDone(request, halfDone)
-      : await describeContinuation(request, journal)),
+    ...(blocking ? [blocking.commands] : []),
+    ...(isWorthResuming ? await describeContinuation(request, journal) : []),
+    ...describeClosing(request, journal),
   ];
   return paragraphs.flatMap((lines) => ['', ...lines.map(safeLine)]);
 }
@@ -52,10 +53,13 @@ const overtaken =
 
 type Paragraphs = readonly (readonly string[])[];
 
-function describeHalfDone(request: LiveRequest, earlier: StoredJournal): Paragraphs {
-  const steps = request.plan.phases.flatMap((phase) => phase.steps);
-  const mode = earlier.start.rollback ? '--resume --rollback' : '--resume';
-  return [['To continue the earlier run:'], [writeCommand(request, earlier, mode, steps)]];
+function describeClosing(request: LiveRequest, journal: StoredJournal): Paragraphs {
+  const { run, changes } = readLeftRun(journal, (file) => file);
+  if (changes.length === 0 || hasEndedWell(journal)) return [];
+  return [
+    ['No new run repeats these changes unasked. To keep them, and close this run:'],
+    [writeGuideCommand(request, { file: journal.start.file, mode: `--close ${run}` })],
+  ];
 }
 
 function describePrivateValues(journal: StoredJournal, privateValues: PrivateValues): Paragraphs {
@@ -128,26 +132,13 @@ async function describeContinuation(
   ];
 }
 
-/** It names the journal, because a later run would be the newest one, and it allows what the policy would refuse. */
 function writeCommand(
-  { plan, opened, options }: LiveRequest,
+  request: LiveRequest,
   { path, start }: StoredJournal,
   mode: string,
   steps: readonly Step[],
 ): string {
-  const target = plan.target && resolveTarget(plan.target.name, opened.settings.config);
-  const isLocalByChoice = !target && opened.settings.config.defaultTarget !== undefined;
-  const refused = target ? listRefusedClasses(steps, target) : [];
-  const words = [
-    `runbook guide ${quoteWord(start.file)}`,
-    ...(target ? [`--target ${quoteWord(target.name)}`] : []),
-    ...(isLocalByChoice ? ['--target local'] : []),
-    mode,
-    ...refused.map((name) => `--allow ${name}`),
-    ...(options.config === undefined ? [] : [`--config ${quoteWord(options.config)}`]),
-    `--journal ${quoteWord(path)}`,
-  ];
-  return `    ${words.join(' ')}`;
+  return writeGuideCommand(request, { file: start.file, mode, steps, journal: path });
 }
 
 /** Returns undefined if it is not known where a site with our plugin publishes the page. The library's runs lack its text. */

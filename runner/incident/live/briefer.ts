@@ -1,18 +1,21 @@
 // Looks at the shell and the journals before a step, and says what its approver has to know.
 import { describeCaveat } from '../../model/change.ts';
-import type { Place } from '../../model/place.ts';
+import { describePlace, type Place } from '../../model/place.ts';
 import type { Plan } from '../../model/plan.ts';
 import { isReservedVariable } from '../../model/reserved-variables.ts';
 import type { Step } from '../../model/runbook.ts';
-import { isChange } from '../../model/step-class.ts';
+import { classOf, isChange } from '../../model/step-class.ts';
 import { assignedNames, namesSetBy, variablesUsedBy } from '../../model/step-variables.ts';
 import { usedNames } from '../../model/used-names.ts';
 import type { Bindings } from '../../plan/walk/state.ts';
 import type { RanStep, ShellView, StepTurn } from '../../run/step-controller.ts';
 import type { StepVisit } from '../../run/visit.ts';
+import type { Journal } from '../log/journal.ts';
 import { type Briefing, describeParts } from '../screens/briefing.ts';
 import { nameOf, type StepPlace } from '../screens/step-place.ts';
-import { type JournalWriter, otherRunsOf } from './journal/file.ts';
+import type { JournalWriter } from './journal/file.ts';
+import type { JournalHome } from './journal/home.ts';
+import { otherRunsOf } from './journal/list.ts';
 import type { SavedShell } from './journal/replay.ts';
 import {
   describeAbove,
@@ -21,6 +24,7 @@ import {
   type StepStatus,
   statusesNear,
 } from './journal/step-history.ts';
+import { Places } from './memory/places.ts';
 import { describeLoss, describeMissing, findObstacle, fingerprint } from './shell-news.ts';
 import type { Variables } from './variables.ts';
 
@@ -32,12 +36,15 @@ export interface BrieferOf {
   readonly variables: Variables;
   /** The shell of the run that this one continues or rolls back. */
   readonly earlier?: SavedShell | undefined;
+  /** The journal of that run. */
+  readonly earlierJournal?: Journal | undefined;
   /** Rollback runs Setup again, which expects the initial directory. Default: no. */
   readonly isUndoing?: boolean;
-  readonly cwd: string;
+  readonly home: JournalHome;
 }
 
 export interface Brief extends Briefing {
+  /** It is empty for a step that only reads. */
   readonly place: Place;
   /** Where an undo or a resumed run belongs, if the shell could not be sent back there. */
   readonly recordedPlace?: Place;
@@ -59,6 +66,7 @@ const longestValue = 2000;
 export class Briefer {
   /** The name of the step that the run has come to. */
   currentStep: string | undefined;
+  readonly places: Places;
   readonly #of: BrieferOf;
   readonly #lostVariables: Set<string>;
   readonly #lostFunctions: Set<string>;
@@ -82,6 +90,15 @@ export class Briefer {
     this.#lostFunctions = new Set(of.earlier?.lost.functions);
     if (of.isUndoing === true) this.#lostDirectory = of.earlier?.directory;
     else this.#directory = of.earlier?.directory;
+    this.places = new Places({
+      journal: of.journal,
+      earlier: of.earlierJournal,
+      variables: of.variables,
+      onRestore: (name) => {
+        this.#assigned.add(name);
+        this.#noteSet(name);
+      },
+    });
     of.variables.onSet((name) => {
       this.#awaited.delete(name);
       this.#noteSet(name);
@@ -141,7 +158,12 @@ export class Briefer {
     const { journal, variables } = this.#of;
     const { step } = turn;
     const [steps, place] = [this.stepsAround(turn), this.placeOf(turn)];
-    const { view, news, isUnexpected } = await this.#inspect(turn, probes);
+    const { news, isUnexpected } = await this.#inspect(turn, probes);
+    const { recordedPlace, ...whither } = await this.places.prepare(turn);
+    // That may have changed variables.
+    const view = await turn.inspect({ keepsLoss: true });
+    this.#view = view;
+    const isRead = classOf(step) === 'read-only';
     const statuses = readStepStatuses(journal);
     const change = turn.undoes?.change;
     const used = [...new Set([...usedNames({ ...step, each: [] }), ...(change?.lost ?? [])])];
@@ -152,21 +174,24 @@ export class Briefer {
       ...this.#cautions(step, view),
       ...missing.map((name) => describeMissing(name, step)),
       ...(caveat ? [`${caveat}.`] : []),
+      ...(recordedPlace && isRead ? [describeDetour(whither.place, recordedPlace)] : []),
     ];
     const known = used.filter((name) => view.values.has(name) && !missing.includes(name));
     const { directory } = view.own;
+    const history = this.#history(step, nameOf(place), statuses);
     const briefing = {
       values: Object.fromEntries(known.map((name) => [name, this.#shown(name, view)])),
       directory: directory && variables.masker.mask(directory),
-      place: {},
+      place: isRead ? {} : whither.place,
       above: describeAbove(steps.slice(0, steps.indexOf(step)), statuses, place),
-      warnings: [...this.#history(step, nameOf(place), statuses), ...cautions].map((text) =>
+      warnings: [...history, ...whither.warnings, ...cautions].map((text) =>
         variables.masker.mask(text),
       ),
     };
     const values = used.map((name) => view.values.get(name));
     return {
       ...briefing,
+      ...(recordedPlace && !isRead && { recordedPlace }),
       missing,
       obstacle: findObstacle(turn, view),
       ...(news !== undefined && { news: variables.masker.mask(news) }),
@@ -214,18 +239,17 @@ export class Briefer {
     const directory = phase.kind === 'steps' && !undoes ? this.#directory : undefined;
     this.#directory = undefined;
     const view = await inspect({ variables: variables.takePending(), directory, probes });
-    this.#view = view;
     const isAstray = directory !== undefined && view.directory !== directory;
     if (isAstray) this.#lostDirectory = directory;
     const { loss } = view;
-    if (loss === undefined) return { view, isUnexpected: isAstray };
+    if (loss === undefined) return { isUnexpected: isAstray };
     this.#shells += 1;
     this.#newShellAt = step.id;
     for (const name of loss.lost.variables) this.#lostVariables.add(name);
     for (const name of loss.lost.functions) this.#lostFunctions.add(name);
     this.#lostDirectory = loss.lost.directory ?? this.#lostDirectory;
     const isUnexpected = !loss.isTold || describeParts(loss.lost) !== '';
-    return { view, news: describeLoss(loss, view.own), isUnexpected };
+    return { news: describeLoss(loss, view.own), isUnexpected };
   }
 
   #shown(name: string, { values }: ShellView): string {
@@ -281,7 +305,7 @@ export class Briefer {
   }
 
   #history(step: Step, name: string, statuses: ReadonlyMap<string, StepStatus>): readonly string[] {
-    const { plan, journal, cwd } = this.#of;
+    const { plan, journal, home } = this.#of;
     // Programs read variables that no command names, and any command may depend on the directory.
     const lost = describeParts({
       variables: [...this.#lostVariables].filter((each) => /^[A-Z]/.test(each)),
@@ -289,7 +313,7 @@ export class Briefer {
       ...(this.#lostDirectory !== undefined && { directory: this.#lostDirectory }),
     });
     const others =
-      isChange(step) || step.isByHand ? otherRunsOf(plan.runbook.file, journal, cwd) : [];
+      isChange(step) || step.isByHand ? otherRunsOf(plan.runbook.file, journal, home) : [];
     const elsewhere = others
       .map((other) => describeRuns(readStepStatuses(other).get(name), `in \`${other.path}\``))
       .find((text) => text !== undefined);
@@ -300,4 +324,8 @@ export class Briefer {
       lost && `Lost with an earlier shell: ${lost}.`,
     ].filter((text): text is string => Boolean(text));
   }
+}
+
+function describeDetour(place: Place, recorded: Place): string {
+  return `This step looks at ${describePlace(place)}, but the journal’s steps had ${describePlace(recorded)}.`;
 }

@@ -19,6 +19,8 @@ export interface GuideCommandOptions extends PageOptions, PlanningOptions {
   readonly resume?: boolean;
   /** Undo the changes of a journal. */
   readonly undo?: boolean;
+  /** The id of a run to close, in place of running anything. */
+  readonly close?: string;
   /** Path of the journal, instead of a file in `.runbook/journal/`. */
   readonly journal?: string;
   /** Those of `param` that the link of an alert has set. */

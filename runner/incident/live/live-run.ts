@@ -1,6 +1,7 @@
 // A live run, whoever gives its orders. It locks the page on the target and keeps the journal, and at its end it says
 // which changes are in effect and how to take them back.
 
+import { relative } from 'node:path';
 import { isHostTrouble, isUserError } from '../../errors.ts';
 import type { Masker } from '../../mask/masker.ts';
 import { maskerOf } from '../../mask/plan-masker.ts';
@@ -8,27 +9,30 @@ import type { Leftover } from '../../model/leftover.ts';
 import { shortestSecret } from '../../model/parameter-value.ts';
 import { mayChange, type Plan } from '../../model/plan.ts';
 import type { Step } from '../../model/runbook.ts';
-import { classOf, isChange } from '../../model/step-class.ts';
+import { classOf } from '../../model/step-class.ts';
 import { safeLine } from '../../results/report/safe-lines.ts';
 import { describeRefusal, findRefusedStep } from '../../run/consent.ts';
 import type { GateVisit } from '../../run/gate-visit.ts';
 import { listPageSteps } from '../../run/values/injection-guard.ts';
-import type { StepVisit } from '../../run/visit.ts';
 import type { EntryOf, Start, Witness } from '../log/entries.ts';
 import { describeAftermath } from './aftermath.ts';
 import { Announcer } from './announcer.ts';
 import { Approvals } from './approvals/approvals.ts';
 import { awaitSecondPerson } from './approvals/unattended.ts';
 import { Briefer } from './briefer.ts';
-import { HalfDoneRuns } from './half-done.ts';
-import { listChangesInEffect, nameChange } from './journal/changes.ts';
-import { JournalWriter, newJournalPath, otherRunsOf } from './journal/file.ts';
+import { listChangesInEffect } from './journal/changes.ts';
+import { JournalWriter } from './journal/file.ts';
 import type { Found } from './journal/find.ts';
+import { findJournalHome } from './journal/home.ts';
+import { newJournalPath } from './journal/list.ts';
 import { PrivateValues, removeExpiredValues } from './journal/private-values.ts';
 import { JournalRecorder } from './journal/recorder.ts';
 import { stepDigests } from './journal/step-digests.ts';
 import type { LiveRequest } from './live-request.ts';
 import { findLockHost } from './lock-host.ts';
+import { describeOpenRun } from './memory/describe-leftover.ts';
+import { RunMemory } from './memory/run-memory.ts';
+import { type ChangeVisit, makesChange, readSubject } from './memory/subject.ts';
 import { RunLocks } from './run-locks.ts';
 import { Variables } from './variables.ts';
 import { witnessOf } from './witness.ts';
@@ -47,7 +51,7 @@ export class LiveRun {
   readonly #announcer: Announcer | undefined;
   readonly #locks: RunLocks | undefined;
   readonly #privateValues: PrivateValues;
-  readonly #halfDone: HalfDoneRuns;
+  readonly #memory: RunMemory;
 
   /** Throws a `UserError` if somebody else is running the page on the target. */
   static async begin(request: LiveRequest): Promise<LiveRun> {
@@ -61,7 +65,9 @@ export class LiveRun {
     removeExpiredValues(io.env);
     try {
       await locks?.hold(plan.runbook.file);
-      return new LiveRun(request, openWriter(request, witness), locks, masker);
+      const live = new LiveRun(request, openWriter(request, witness), locks, masker);
+      if (mayChangeAnything(plan)) await live.#memory.recall(plan.runbook.file);
+      return live;
     } catch (error) {
       await locks?.release();
       if (error instanceof Error) error.message = masker.mask(error.message);
@@ -78,7 +84,7 @@ export class LiveRun {
     const { plan, lead, found, options, io } = request;
     this.#request = request;
     this.#locks = locks;
-    this.#halfDone = new HalfDoneRuns(plan, journal, io.cwd);
+    this.#memory = new RunMemory(request, journal, locks);
     this.#privateValues = new PrivateValues(journal.start, io.env);
     if (found?.isUndone === false) learnSecrets(masker, this.#privateValues);
     this.journal = journal;
@@ -94,14 +100,16 @@ export class LiveRun {
       journal,
       variables,
       earlier: found?.shell,
+      earlierJournal: found,
       isUndoing: found?.isUndone === true || options.undo === true,
-      cwd: io.cwd,
+      home: findJournalHome(request),
     });
     this.approvals = new Approvals(request, { variables, journal, announcer: this.#announcer });
     this.recorder = new JournalRecorder({
       journal,
       variables,
       briefer: this.briefer,
+      memory: this.#memory,
       isLed: lead !== 'nobody',
       privateValues: options.fixture ? undefined : this.#privateValues,
       env: { ...request.env, ...plan.target?.env },
@@ -131,12 +139,11 @@ export class LiveRun {
    * Resolves to what an earlier run has left of this same change. The lock comes first, because a colleague who is still
    * at work has no end either, so this throws a `UserError` if one has the step's page.
    */
-  async findLeftover(visit: StepVisit & Pick<GateVisit, 'read'>): Promise<Leftover | undefined> {
-    const { phase, step, undoes } = visit;
-    if (undoes !== undefined || !isChange(step) || step.isByHand) return undefined;
-    if (phase.file !== this.#request.plan.runbook.file) await this.#locks?.hold(phase.file);
-    const reason = this.#halfDone.findObjection(visit, this.briefer.placeOf(visit).each ?? {});
-    return reason === undefined ? undefined : { reason, commands: [] };
+  async findLeftover(visit: ChangeVisit): Promise<Leftover | undefined> {
+    if (!makesChange(visit)) return undefined;
+    const { file } = visit.phase;
+    if (file !== this.#request.plan.runbook.file) await this.#locks?.hold(file);
+    return await this.#memory.findLeftover(visit, await readSubject(visit, this.variables));
   }
 
   /** Returns what the lead has to know before the first step, as sentences. */
@@ -146,18 +153,13 @@ export class LiveRun {
     const refused = target && !options.undo && findRefusedStep(plan);
     const isLocalLock =
       this.#locks !== undefined && findLockHost(target, {}, io.cwd).prefix.length === 0;
-    const others = mayChangeAnything(plan) ? otherRunsOf(runbook.file, this.journal, io.cwd) : [];
-    const killed = others.filter(
-      (other) => other.entries.at(-1)?.kind !== 'close' && listChangesInEffect(other).length > 0,
-    );
+    const open = options.undo || options.rollback ? [] : this.#memory.listOpenRuns(runbook.file);
     return [
       ...(refused
         ? [`${describeRefusal(refused.step, plan, refused.step, lead !== 'assistant')}.`]
         : []),
-      ...killed.map(
-        (other) =>
-          `The run of \`${other.path}\` has no end, and its changes are in effect: ${listChangesInEffect(other).map(nameChange).join(', ')}. \`guide\` can \`--resume\` or \`--undo\` it, with that \`--journal\`.`,
-      ),
+      ...open.map(describeOpenRun),
+      ...this.#memory.takeNotes(),
       ...(isLocalLock
         ? [
             `The page is locked on this computer only, because \`${target?.name}\` has neither \`shell\` nor \`lock\`.`,
@@ -171,12 +173,17 @@ export class LiveRun {
     const problems = this.#closeJournal(end);
     if (this.recorder.lacksTeardown)
       problems.push(`The journal \`${this.journal.path}\` had no room for the steps of Teardown.`);
-    await Promise.all([this.#locks?.release(), this.approvals.withdraw()]);
+    try {
+      await this.#memory.end();
+    } finally {
+      await Promise.all([this.#locks?.release(), this.approvals.withdraw()]);
+    }
+    problems.push(...this.#memory.takeNotes().map((text) => this.variables.masker.mask(text)));
     const isKept = listChangesInEffect(this.journal).some(({ change }) => change?.saved);
     if (!isKept) this.#privateValues.remove();
     const aftermath = await describeAftermath(this.#request, this.journal, {
       privateValues: this.#privateValues,
-      halfDone: this.#halfDone.found,
+      blocking: this.#memory.blocking,
     });
     problems.push(...((await this.#announcer?.announceEnd()) ?? []));
     return [...aftermath, ...problems.flatMap((text) => ['', safeLine(text)])];
@@ -214,8 +221,9 @@ function mayChangeAnything(plan: Plan): boolean {
 
 function openWriter(request: LiveRequest, witness: Witness): JournalWriter {
   const { plan, place, lead, options, found, io } = request;
+  const home = findJournalHome(request);
   if (found?.isUndone === false) {
-    const writer = JournalWriter.reopen(found, io.cwd);
+    const writer = JournalWriter.reopen(found, home);
     writer.write({ kind: 'resume', mode: options.undo ? 'undo' : 'steps', witness });
     return writer;
   }
@@ -228,6 +236,7 @@ function openWriter(request: LiveRequest, witness: Witness): JournalWriter {
     title,
     witness,
     target: place,
+    folder: relative(home.root, plan.callersFolder ?? home.cwd) || undefined,
     practice: options.fixture || undefined,
     rollback: options.rollback || undefined,
     steps: stepDigests(listOwnSteps(plan)),
@@ -235,7 +244,7 @@ function openWriter(request: LiveRequest, witness: Witness): JournalWriter {
   };
   const hint =
     lead === 'person' ? undefined : 'start in a folder where you can write `.runbook/journal`';
-  return JournalWriter.create(choosePath(request), io.cwd, start, hint);
+  return JournalWriter.create(choosePath(request), home, start, hint);
 }
 
 /** What the earlier process has masked in the values of its undos stays masked. */
@@ -252,8 +261,10 @@ function maskAlert({ labels, defaults }: NonNullable<Plan['alert']>, masker: Mas
   return { labels: Object.fromEntries(masked), defaults: [...defaults] };
 }
 
-function choosePath({ plan, options: { journal }, found, io }: LiveRequest): string {
-  if (journal === undefined) return newJournalPath(plan.runbook.file, io.cwd);
+function choosePath(request: LiveRequest): string {
+  const { plan, found } = request;
+  const { journal } = request.options;
+  if (journal === undefined) return newJournalPath(plan.runbook.file, findJournalHome(request));
   if (found === undefined) return journal;
   // For a rollback, `--journal` names the run that it takes back.
   const stamp = new Date().toISOString().replaceAll(/[-:.]/g, '');

@@ -87,9 +87,9 @@ async function takeLock(request: LockRequest): Promise<ChildProcess> {
  * name its project counts.
  */
 function writeScript({ page, target, holder, ...project }: LockRequest, mark: string): string[] {
-  const key = digest(`${target}\0${page}`);
-  const history = project.history === undefined ? 'unknown' : digest(project.history);
-  const title = digest(project.title);
+  const key = digestName(`${target}\0${page}`);
+  const history = project.history === undefined ? 'unknown' : digestName(project.history);
+  const title = digestName(project.title);
   return [
     `stem=$folder/runbook-lock.${key}; history=${history}; title=${title}`,
     'own=$stem.$history.$title.$$',
@@ -122,6 +122,7 @@ function writeScript({ page, target, holder, ...project }: LockRequest, mark: st
   ];
 }
 
-function digest(text: string): string {
+/** Returns a part of a file's name. */
+export function digestName(text: string): string {
   return createHash('sha256').update(text).digest('hex').slice(0, 16);
 }

@@ -2,6 +2,7 @@
 
 import { relative, resolve } from 'node:path';
 import { execa } from 'execa';
+import type { Plan } from '../../model/plan.ts';
 import type { Witness } from '../log/entries.ts';
 import type { LiveRequest } from './live-request.ts';
 import { findLockHost } from './lock-host.ts';
@@ -9,14 +10,19 @@ import { PageLock } from './page-lock.ts';
 
 const gitLimitMs = 10_000;
 
+/** The pages that a run can reach, and where it runs. */
+export interface LockedPages extends Pick<LiveRequest, 'opened' | 'env' | 'place' | 'io'> {
+  readonly plan: Pick<Plan, 'runbook' | 'route' | 'target'>;
+}
+
 export class RunLocks {
-  readonly #request: LiveRequest;
+  readonly #request: LockedPages;
   readonly #holder: string;
   /** By the path of the page from the config. */
   readonly #locks = new Map<string, PageLock>();
   #history: Promise<string | undefined> | undefined;
 
-  constructor(request: LiveRequest, { who, host }: Witness) {
+  constructor(request: LockedPages, { who, host }: Pick<Witness, 'who' | 'host'>) {
     this.#request = request;
     this.#holder = `${who} on ${host}, since ${new Date().toISOString().replace(/\.\d+/, '')}`;
   }
@@ -31,12 +37,17 @@ export class RunLocks {
     await Promise.all([...this.#locks.values()].map((lock) => lock.release()));
   }
 
+  /** Resolves to what all clones of the project have in common, if that is known. */
+  identifyProject(): Promise<string | undefined> {
+    this.#history ??= identifyHistory(this.#request.opened.settings.folder);
+    return this.#history;
+  }
+
   async #open(file: string): Promise<PageLock> {
     const { plan, opened, env, place, io } = this.#request;
     const { folder } = opened.settings;
     const page = relative(folder, resolve(io.cwd, file));
-    this.#history ??= identifyHistory(folder);
-    const history = await this.#history;
+    const history = await this.identifyProject();
     const lock =
       this.#locks.get(page) ??
       new PageLock({

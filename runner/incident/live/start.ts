@@ -7,8 +7,8 @@ import type { Step } from '../../model/runbook.ts';
 import type { ResolvedTarget } from '../../project/config/targets.ts';
 import { decide } from '../../run/consent.ts';
 import type { GuideCommandOptions, GuideRequest } from './guide-request.ts';
-import { isSamePlace } from './journal/file.ts';
 import type { Found } from './journal/find.ts';
+import { isSameTarget } from './journal/list.ts';
 import { type Asking, confirmTarget } from './questions.ts';
 
 export function placeName(
@@ -22,10 +22,10 @@ export function placeName(
 
 export function refuseOtherTarget({ path, start }: Found, place: string): void {
   const before = start.target;
-  if (isSamePlace(before, place)) return;
+  if (isSameTarget(before, place)) return;
   throw new UserError(
     `The journal \`${path}\` is for \`${before}\`, not for \`${place}\``,
-    isSamePlace(before, 'local shell')
+    isSameTarget(before, 'local shell')
       ? 'omit `--target`'
       : `to resume it, use \`--target ${before}\``,
   );

@@ -34,11 +34,12 @@ interface EarlierRun {
 
 /** `steps` are those of the page itself. */
 export function findStartingPoint(
-  plan: Plan,
+  planned: Plan,
   steps: readonly Step[],
   { from, undo }: GuideCommandOptions,
   { found, pages, env }: EarlierRun,
 ): StartingPoint {
+  const plan = { ...planned, callersFolder: found?.firstFolder };
   const journal = found?.isUndone === false ? found : undefined;
   const recall: Recall = journal
     ? createRecall(new PrivateValues(journal.start, env), (name) => plan.parameters[name])

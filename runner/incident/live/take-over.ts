@@ -5,12 +5,13 @@ import type { PageLibrary } from '../log/library.ts';
 import { decodeIncident } from '../log/link.ts';
 import type { GuideRequest } from './guide-request.ts';
 import { readJournalFile } from './journal/file.ts';
+import { findJournalHome } from './journal/home.ts';
 import { importIncident } from './journal/import.ts';
 import { describeProcess } from './witness.ts';
 
 /** Returns the path of the journal that now has the incident, or undefined if the options name none. */
 export function takeOverIncident(
-  { runbook, options, io }: GuideRequest,
+  { opened, runbook, options, io }: GuideRequest,
   pages: PageLibrary,
   place: string,
 ): string | undefined {
@@ -28,7 +29,7 @@ export function takeOverIncident(
   return importIncident(incident, {
     pages,
     start: { at, kind: 'start', format: 2, file, title, witness, target: place, steps: {} },
-    cwd: io.cwd,
+    home: findJournalHome({ opened, io }),
   });
 }
 

@@ -37,12 +37,16 @@ const changeSchema = z.object({
   values: bindings,
   /** The variables that the undo needs although it may not name them, and whose values the journal lacks. */
   lost: z.optional(z.array(name)),
+  /** The variables of its undo that it may set through a function. */
+  indirect: z.optional(z.array(name)),
   /** By variable, the id of its value in the operator's private file. */
   saved: z.optional(values),
   /** By variable, the name under which the operator has given its secret value. */
   given: z.optional(z.record(name, name)),
   /** The variables whose values are left out, because the last change that has them has the same ones. */
   same: z.optional(z.array(name)),
+  /** What tells a later run whether it would make the same change: a hash of the commands, and the values that count. */
+  subject: z.optional(z.object({ code: line, values, isRepeatable: flag })),
 });
 
 /** Only the runner knows these facts about a step. */
@@ -59,6 +63,8 @@ const ofRunner = {
   change: z.optional(changeSchema),
   /** The step is the undo of the change with this number. */
   undoes: z.optional(z.int()),
+  /** The settings with which clients choose their system. A step that only reads has them if they are new. */
+  place: z.optional(z.record(line, z.string())),
 };
 
 const approvalSchema = z.object({
@@ -190,6 +196,8 @@ export const entrySchema = z.discriminatedUnion('kind', [
     ...common,
     kind: z.literal('close'),
     how: z.optional(z.enum(['completed', 'failed', 'quit', 'interrupted'])),
+    /** This person has closed the run afterward, so that its changes may be made again. */
+    closedBy: z.optional(line),
     /** The step at which a run has stopped that is not completed. */
     step: z.optional(z.string()),
     /** The steps have ended at one that did not fail: a person takes over, or the page has no remedy left. */
@@ -218,6 +226,8 @@ export const startSchema = z.object({
   witness: witnessSchema,
   /** The name of the target, or else `local shell` or the fixture. */
   target: z.string(),
+  /** The working directory of the run, from the folder of the project. It is absent if they are the same. */
+  folder: z.optional(z.string()),
   /** The run is on a fixture, which ends with it. */
   practice: flag,
   /** The run takes the section Rollback, and not the main path. */

@@ -86,7 +86,12 @@ export function toIncident(journal: Journal): Incident {
     if (entry.kind === 'value') return hasMask(entry.value) ? [] : entry;
     if (entry.kind === 'resume') return { ...entry, witness: undefined };
     if (entry.kind === 'copy')
-      return { ...entry, change: undefined, each: entry.each && pickKnown(entry.each) };
+      return {
+        ...entry,
+        change: undefined,
+        place: undefined,
+        each: entry.each && pickKnown(entry.each),
+      };
     return entry.kind === 'result' ? shareResult(entry) : entry;
   });
   return {
@@ -100,7 +105,7 @@ export function toIncident(journal: Journal): Incident {
 }
 
 function shareResult(entry: EntryOf<'result'>): Entry {
-  const { change, each, environment, details, shell, captured, ...shared } = entry;
+  const { change, place, each, environment, details, shell, captured, ...shared } = entry;
   return {
     ...shared,
     byHand: details?.byHand ?? shared.byHand,

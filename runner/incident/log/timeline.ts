@@ -18,18 +18,23 @@ export interface StepFacts {
   readonly override?: string;
 }
 
-/** Returns one item of a list for each entry. */
+/** Returns one item of a list for each entry. `outcomeAt` says how a run has ended that has no step left at this entry. */
 export function writeTimeline(
   entries: readonly Entry[],
   factsOf: (entry: StepEntry) => StepFacts,
+  outcomeAt?: (index: number) => string,
 ): readonly string[] {
   return entries.map((entry, index) => {
     const isOfStep = entry.kind === 'copy' || entry.kind === 'jump' || entry.kind === 'result';
     const text = isOfStep
       ? describeStep(entry, factsOf(entry), entries[index - 1])
-      : describeEvent(entry);
+      : describeEvent(entry, isCompletion(entry) ? outcomeAt?.(index) : undefined);
     return writeItem(entry.at, text);
   });
+}
+
+function isCompletion(entry: Entry): boolean {
+  return entry.kind === 'close' && entry.how === 'completed';
 }
 
 /** Returns an item that begins with a time such as `2026-12-21 03:12:09 UTC`. */
@@ -46,7 +51,7 @@ export function nameRow(condition: string): string {
   return `Row ${quoteCode(condition.replaceAll('`', ''))}`;
 }
 
-function describeEvent(entry: Exclude<Entry, StepEntry>): string {
+function describeEvent(entry: Exclude<Entry, StepEntry>, outcome: string | undefined): string {
   switch (entry.kind) {
     case 'value': {
       const source = entry.source === 'parameter' ? ', as a parameter' : '';
@@ -57,9 +62,10 @@ function describeEvent(entry: Exclude<Entry, StepEntry>): string {
       return entry.witness ? `${what}: ${nameWitness(entry.witness)}` : what;
     }
     case 'close': {
+      if (entry.closedBy)
+        return `${quoteCode(entry.closedBy)} has closed the run, and has left its changes as they are`;
       if (!entry.how) return 'Closed the incident';
-      const where = entry.step ? ` at ${quoteCode(entry.step)}` : '';
-      return `The run in a terminal has ended: ${entry.how}${where}`;
+      return `The run in a terminal has ended: ${outcome ?? describeClose(entry)}`;
     }
     case 'note':
       return `Note${entry.step ? ` at ${quoteCode(entry.step)}` : ''}: ${quoteCode(maskForms(entry.text))}`;
@@ -74,13 +80,19 @@ function describeEvent(entry: Exclude<Entry, StepEntry>): string {
   }
 }
 
+function describeClose({ how, step, early }: EntryOf<'close'>): string {
+  if (how === 'completed' && early)
+    return `${early.kind === 'fail' ? 'gave up' : 'handed over'} at ${quoteCode(early.step)}`;
+  return `${how}${step ? ` at ${quoteCode(step)}` : ''}`;
+}
+
 /** Says what has happened at a step, with its command and its output if it has them. */
 function describeStep(entry: StepEntry, facts: StepFacts, previous: Entry | undefined): string {
   const { name, override = '' } = facts;
   if (entry.kind === 'jump') return `Went to ${name}${describeAgainst(entry) ?? override}`;
   const command = quoteBlock(findLanguage(entry), entry.command ?? facts.command);
   if (entry.kind === 'copy')
-    return `${entry.source ? 'Started' : 'Copied'} ${name}${describeApproval(entry.approval)}${command}`;
+    return `${entry.source ? 'Started' : 'Copied'} ${name}${describeWhere(entry)}${describeApproval(entry.approval)}${command}`;
 
   const sentences = [
     describeResult(entry, previous) + (facts.isOutOfOrder ? ', not the next step' : ''),
@@ -96,6 +108,10 @@ function describeStep(entry: StepEntry, facts: StepFacts, previous: Entry | unde
     quoteBlock('text', entry.output),
     errors && `\n  Standard error:${errors}`,
   ].join('');
+}
+
+function describeWhere({ place = {} }: EntryOf<'copy'>): string {
+  return Object.keys(place).length > 0 ? ` with ${listValues(place)}` : '';
 }
 
 function describeApproval({ by, alone }: Approval = { by: [] }): string {

@@ -40,6 +40,7 @@ import { unknownClient } from './rules/unknown-client.ts';
 import { unmatchableRow } from './rules/unmatchable-row.ts';
 import { unreachableCommand } from './rules/unreachable-command.ts';
 import { unsafeRemoval } from './rules/unsafe-removal.ts';
+import { unsavedOldState } from './rules/unsaved-old-state.ts';
 import { unseenChange } from './rules/unseen-change.ts';
 import { unusedParameter } from './rules/unused-parameter.ts';
 import { unverifiedChange } from './rules/unverified-change.ts';
@@ -82,6 +83,7 @@ const rules: readonly Rule[] = [
   unreachableCommand,
   allOfNothing,
   unsafeRemoval,
+  unsavedOldState,
   understatedRisk,
   readOnlyChange,
   unclassedChange,

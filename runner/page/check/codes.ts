@@ -192,6 +192,12 @@ export const checkCodes = {
       'A change follows another command in its step without `&&`. The runner stops if that command fails, but the terminal of a reader goes on and makes the change.',
     fix: 'Join the commands with `&&`, or give each a step of its own.',
   },
+  'check/unsaved-old-state': {
+    severity: 'warning',
+    meaning:
+      'A change reads a value for its undo, and then goes on. The journal gets that value only when the step ends, so a timeout or a kill in between loses the old state.',
+    fix: 'Read the value in a step of its own, above the change.',
+  },
   'check/discarded-failure': {
     severity: 'warning',
     meaning:

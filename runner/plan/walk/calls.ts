@@ -6,6 +6,7 @@ import type { LinkedPage } from '../../model/route.ts';
 import type { Step } from '../../model/runbook.ts';
 import { namesSetBy } from '../../model/step-variables.ts';
 import { usedNames } from '../../model/used-names.ts';
+import { hasLastingChange } from './changes.ts';
 import type { Draft } from './draft.ts';
 import { bind, endScope, isFree } from './scopes.ts';
 import { type Bindings, type CallFrame, createFrame, type PageUse } from './state.ts';
@@ -69,7 +70,13 @@ function resolveArgument(draft: Draft, parameter: Parameter, file: string): Argu
   const given = origin === undefined ? null : draft.read(name);
   const labelled = readLabel(parameter, draft.state.labels);
   const ambiguity = describeAmbiguity(parameter, file, { given, origin, labelled });
-  if (ambiguity !== undefined) return `${ambiguity}; choose with \`--param ${name}=VALUE\``;
+  if (ambiguity !== undefined) {
+    // A new run would come to those changes again.
+    const first = hasLastingChange(draft.program, draft.state)
+      ? 'undo or close this run, and '
+      : '';
+    return `${ambiguity}; ${first}choose with \`--param ${name}=VALUE\``;
+  }
   const value = given ?? labelled ?? parameter.default;
   if (value === undefined) return `\`${file}\` needs a value for \`${name}\``;
   const isStandIn = draft.program.source.isStandIn?.(value) === true;

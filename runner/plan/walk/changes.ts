@@ -68,6 +68,11 @@ export function listVainChanges({ stack, changes }: WalkState): readonly Change[
   return changes.filter(({ at }) => first !== undefined && at > first.at).toReversed();
 }
 
+/** Returns whether the walk has made a change that a new run must not make again. */
+export function hasLastingChange(program: Program, { changes }: WalkState): boolean {
+  return changes.some((change) => program.findChange(change)?.noUndo?.kind !== 'unneeded');
+}
+
 /** Returns whether the first of these changes that needs an undo has one. */
 export function canUndo(
   program: Program,

@@ -10,6 +10,8 @@ export interface FailedTry {
   readonly after: Bindings;
   /** The shell ended during the step, so `after` has only what was known before. */
   readonly isShellLost: boolean;
+  /** The variables that the step may set through the functions that it calls. */
+  readonly indirect: readonly string[];
 }
 
 /**
@@ -18,7 +20,7 @@ export interface FailedTry {
  */
 export function listLostNames(
   step: Step,
-  { before, after, isShellLost }: FailedTry,
+  { before, after, isShellLost, indirect }: FailedTry,
 ): readonly string[] {
   const { code, undo, captures } = step;
   if (undo === undefined) return [];
@@ -27,7 +29,7 @@ export function listLostNames(
     const value = after[name] ?? null;
     if (value !== (before[name] ?? null)) return false;
     if (captures.includes(name)) return true;
-    if (!mayAssign(code, name)) return false;
+    if (!mayAssign(code, name) && !indirect.includes(name)) return false;
     return value === null ? isShellLost : !isSpelledOut(code, name, value);
   });
 }

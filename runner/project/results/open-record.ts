@@ -1,6 +1,7 @@
 // Connects the engine with the records: it keeps each run, and holds scenarios to their recorded ends.
 
 import { join, relative } from 'node:path';
+import { isUserError } from '../../errors.ts';
 import { isControl, type Plan } from '../../model/plan.ts';
 import type { RecordedEnd } from '../../model/recorded-end.ts';
 import type { RunInputs } from '../../model/report.ts';
@@ -9,21 +10,26 @@ import { routedSteps } from '../../model/route.ts';
 import { listAuditSteps } from '../../model/scenario.ts';
 import { runbookReportSchema } from '../../model/schemas/report.ts';
 import { digest } from '../../page/digests.ts';
+import { defaultRecord, readRecords } from '../../results/files/committed-record.ts';
 import {
   addLocalControl,
   addToLocalRecord,
   type LocalRun,
   localRecordFolder,
   readLocalControls,
+  readLocalRecord,
 } from '../../results/files/local-record.ts';
 import { readRecordedEnds } from '../../results/files/recorded-ends.ts';
 import { nameTestOf } from '../../results/record/edited-pages.ts';
+import { isRecordedPass, nameTest, type RecordedRun } from '../../results/record/format.ts';
 import { describeInputs, listDifferences, type Surroundings } from '../../results/record/inputs.ts';
 import { controlHolds, holds, type JudgedTest } from '../../results/record/judge.ts';
 import { mayCall } from '../../results/record/may-call.ts';
+import { compareRuns, orderAfter } from '../../results/record/order.ts';
 import { summarizeRuns } from '../../results/record/summarize.ts';
 import type { RunbookContext } from '../../run/context.ts';
 import { isReusable } from '../../run/reused-verdicts.ts';
+import { timestamp } from '../../run/timestamp.ts';
 import { describeEnvironment } from '../../system/environment.ts';
 import type { Io } from '../../system/io.ts';
 import type { LoadedConfig } from '../config/config.ts';
@@ -47,6 +53,7 @@ export class OpenedRecord {
   readonly #listEnds: ((plan: Plan) => readonly RecordedEnd[]) | undefined;
   #reused: ReadonlyMap<Plan, JudgedTest> = new Map();
   #hasJudged = false;
+  #committed: readonly RecordedRun[] | undefined;
 
   /** Reads the inputs now, before a run can change them. Runs on a target are no tests, and are never kept. */
   static async open(settings: LoadedConfig, plans: readonly Plan[], use: RecordUse, io: Io) {
@@ -162,7 +169,22 @@ export class OpenedRecord {
     const place = { root, cwd: this.#io.cwd, keepsOutput: recordsOutput(config) };
     const reusable = isReusable(report) ? { system: this.#describeSystem(), report } : undefined;
     for (const run of summarizeRuns({ runbooks: [report], environment: this.#environment }, place))
-      await addToLocalRecord(root, { ...run, reusable });
+      await addToLocalRecord(root, { ...orderAfter(run, this.#listEarlier(run)), reusable });
+  }
+
+  /** Returns the recorded runs of the test that this one must outrank, also if the clock has been set back since. */
+  #listEarlier(run: RecordedRun): readonly RecordedRun[] {
+    const { config, folder: root } = this.#settings;
+    const test = nameTest(run);
+    const local = readLocalRecord(root, [test]);
+    if (isRecordedPass(run)) {
+      // A run that has begun after this one, and has ended before it, is the newer one.
+      const now = { startedAt: timestamp() };
+      return local.filter((other) => compareRuns(other, now) > 0);
+    }
+    // The committed record may be large, so only a failure looks into it.
+    this.#committed ??= readCommittedRuns(config.record ?? defaultRecord, root);
+    return [...this.#committed, ...local].filter((other) => nameTest(other) === test);
   }
 
   #describeRun(plan: Plan, report: RunbookReport): RunInputs {
@@ -189,6 +211,16 @@ export class OpenedRecord {
     const { versions, platform, arch } = process;
     const options = [relative(folder, this.#io.cwd), config.site?.examples, recordsOutput(config)];
     return digest([versions.node, platform, arch, options]);
+  }
+}
+
+/** A damaged record outranks nothing, and whoever judges it is told so. */
+function readCommittedRuns(pattern: string, root: string): readonly RecordedRun[] {
+  try {
+    return readRecords(pattern, root).flatMap(({ runs }) => runs);
+  } catch (error) {
+    if (isUserError(error)) return [];
+    throw error;
   }
 }
 

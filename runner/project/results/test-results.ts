@@ -13,6 +13,7 @@ import {
 import { listResults } from '../../results/record/history.ts';
 import { type JudgedTest, judgeRecord } from '../../results/record/judge.ts';
 import { mergeRuns } from '../../results/record/merge.ts';
+import { compareRuns } from '../../results/record/order.ts';
 import type { Io } from '../../system/io.ts';
 import type { LoadedPage } from '../pages/load-pages.ts';
 import { openPages } from '../pages/open-pages.ts';
@@ -80,7 +81,7 @@ function withoutReport({ reusable: _, ...run }: LocalRun): RecordedRun {
 }
 
 function compareNewestFirst(one: RecordedRun, other: RecordedRun): number {
-  return other.startedAt.localeCompare(one.startedAt);
+  return compareRuns(other, one);
 }
 
 function describeJudged({ plan, runs, stale }: JudgedTest, locate: Locate): Verdict {

@@ -6,6 +6,7 @@ import { withFileLock } from '../../system/file-lock.ts';
 import { createOutputFolder, stateFolder, writeState } from '../../system/state-folder.ts';
 import { type RecordedCheck, recordedCheckSchema } from '../record/format.ts';
 import { mergeChecks } from '../record/merge.ts';
+import { orderAfter } from '../record/order.ts';
 
 /** Below the folder of the config. */
 export const localChecksFile = join(stateFolder, 'checks.json');
@@ -29,7 +30,8 @@ export async function addToLocalChecks(
   const path = join(root, localChecksFile);
   createOutputFolder(dirname(path));
   await withFileLock(path, () => {
-    const checks = mergeChecks([...readLocalChecks(root), ...added]);
+    const known = readLocalChecks(root);
+    const checks = mergeChecks([...known, ...added.map((check) => orderAfter(check, known))]);
     writeState(path, `${JSON.stringify({ schema: 1, checks })}\n`);
   });
 }

@@ -4,6 +4,7 @@ import { defaultSeed, type Plan } from '../../model/plan.ts';
 import { isWorseEnd, type RecordedEnd } from '../../model/recorded-end.ts';
 import { hasFinished, type RunReport } from '../../model/report.ts';
 import type { RecordedRun } from '../record/format.ts';
+import { compareRuns } from '../record/order.ts';
 import { type RecordPlace, summarizeRuns } from '../record/summarize.ts';
 import { addToRecord, readRecords } from './committed-record.ts';
 
@@ -15,7 +16,7 @@ export function readRecordedEnds(
   // The first end for a kind of hosts is the measure.
   const runs = readRecords(pattern, root)
     .flatMap((record) => record.runs)
-    .toSorted((one, other) => other.startedAt.localeCompare(one.startedAt));
+    .toSorted((one, other) => compareRuns(other, one));
   return ({ scenario, seed }) => {
     if (scenario === undefined) return [];
     const file = relative(root, resolve(cwd, scenario.file));

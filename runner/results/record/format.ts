@@ -71,6 +71,8 @@ export const recordedRunSchema = z.object({
   seed: z.int().optional(),
   proofs: z.array(z.enum(proofs)).readonly().optional(),
   startedAt: z.iso.datetime(),
+  /** Its place among the runs of its test. Absent: its start, because no earlier run had a later one. */
+  orderedAt: z.iso.datetime().optional(),
   commit: z.string().optional(),
   ms: z.number().min(0),
   /** What its fixture captured as `ISOLATION`. */
@@ -113,6 +115,8 @@ export const recordedCheckSchema = z.object({
   /** The names of the parameters for which a step has lacked a value. Absent: none. */
   lacking: z.array(z.string()).readonly().optional(),
   startedAt: z.iso.datetime(),
+  /** Its place among the checks of its page. Absent: its start, because no earlier check had a later one. */
+  orderedAt: z.iso.datetime().optional(),
   /** Of the page's steps at that time. */
   digest: z.string(),
 });

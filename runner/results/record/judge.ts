@@ -15,6 +15,7 @@ import {
   listDifferences,
   type Surroundings,
 } from './inputs.ts';
+import { compareRuns } from './order.ts';
 import { type Replay, type ReplayedStep, replayTrace } from './replay.ts';
 import { findUntestedEdits, type UntestedEdit } from './untested-edits.ts';
 
@@ -50,7 +51,7 @@ export function judgeRecord(
   record: readonly RecordedRun[],
   question: Question,
 ): readonly JudgedTest[] {
-  const newestFirst = record.toSorted((a, b) => b.startedAt.localeCompare(a.startedAt));
+  const newestFirst = record.toSorted((a, b) => compareRuns(b, a));
   const byTest = Map.groupBy(newestFirst, nameTest);
   const tests = plans.map((plan) =>
     judgeTest(plan, byTest.get(nameTestOf(plan, question.locate)) ?? [], question),
@@ -108,7 +109,7 @@ function judgeTest(plan: Plan, record: readonly RecordedRun[], question: Questio
   // A failure with other values counts too, unless a run with these has passed since.
   const counts = (run: RecordedRun): boolean =>
     listOthers(run).length === 0 ||
-    (!isRecordedPass(run) && (!question.isForPlan || run.startedAt > (own?.startedAt ?? '')));
+    (!isRecordedPass(run) && (!question.isForPlan || !own || compareRuns(run, own) > 0));
   const [newest] = record;
   if (newest === undefined) {
     const stale = [{ kind: 'never-run', message: 'The record has no run of it' } as const];

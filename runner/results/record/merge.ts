@@ -8,15 +8,14 @@ import {
 } from './format.ts';
 import { attachHistory, joinResults } from './history.ts';
 import { isVariable, listChangedInputs, listDifferences } from './inputs.ts';
+import { compareRuns } from './order.ts';
 
 /** The newer run decides, whichever list has it. Of two copies of one run, the added one stays. */
 export function mergeRuns<Run extends RecordedRun>(
   earlier: readonly Run[],
   added: readonly Run[],
 ): readonly Run[] {
-  const oldestFirst = [...earlier, ...added].toSorted((one, other) =>
-    one.startedAt.localeCompare(other.startedAt),
-  );
+  const oldestFirst = [...earlier, ...added].toSorted(compareRuns);
   // A scenario may have moved to another page.
   const byTest = Map.groupBy(oldestFirst, (run) => run.scenario?.file ?? nameTest(run));
   return [...byTest.values()].flatMap(mergeTest);
@@ -46,7 +45,7 @@ export function mergePageHistories(histories: readonly PageHistory[]): readonly 
 
 /** Returns the newest check of each page on each target, in the order of their names. */
 export function mergeChecks(checks: readonly RecordedCheck[]): readonly RecordedCheck[] {
-  const oldestFirst = checks.toSorted((one, other) => one.startedAt.localeCompare(other.startedAt));
+  const oldestFirst = checks.toSorted(compareRuns);
   const newest = new Map(oldestFirst.map((check) => [`${check.checked} ${check.target}`, check]));
   return [...newest.keys()].toSorted().flatMap((name) => newest.get(name) ?? []);
 }

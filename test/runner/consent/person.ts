@@ -9,6 +9,7 @@ export async function atTerminal(
   cwd: string,
   args: readonly string[],
   reply: (prompt: string, screen: string) => string | undefined,
+  env: Readonly<Record<string, string>> = {},
 ): Promise<string> {
   let screen = '';
   const write = async (text: string): Promise<void> => {
@@ -35,7 +36,7 @@ export async function atTerminal(
     stdout: output,
     stderr: output,
     cwd,
-    env: { ...cliEnvironment, NO_COLOR: '1', TERM: 'dumb' },
+    env: { ...cliEnvironment, NO_COLOR: '1', TERM: 'dumb', ...env },
     signal: new AbortController().signal,
   });
   if (exitCode === 70) throw new Error(screen);

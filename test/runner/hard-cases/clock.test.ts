@@ -11,7 +11,7 @@ test('no duration is measured by the clock on the wall', () => {
     'project/pages/page-cache.ts',
     // Its moments are compared with those of notifications, which the fixture's receiver has stamped.
     'exercises/drill/run-drill.ts',
-    'incident/live/journal/file.ts',
+    'incident/live/journal/list.ts',
     'incident/live/journal/private-values.ts',
     'servers/mcp/step-gate.ts',
     'servers/receive/drill.ts',
@@ -19,6 +19,7 @@ test('no duration is measured by the clock on the wall', () => {
     'servers/receive/outbox.ts',
     'system/chat/post.ts',
     // They only format time stamps.
+    'results/record/order.ts',
     'incident/log/from-report.ts',
     'incident/log/timeline.ts',
     // It checks that a typed date exists.

@@ -31,6 +31,7 @@ import {
 import { removeStaleRuns } from '../../../shell/run-folder.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../../system/io.ts';
+import { closeCommand } from './close.ts';
 
 /** `wanted`: a file, the name of an alert, or its link. Undefined: the alert of `--alert`. */
 export async function guideCommand(
@@ -38,6 +39,7 @@ export async function guideCommand(
   given: GuideCommandOptions,
   io: Io,
 ): Promise<number> {
+  if (given.close !== undefined) return await closeCommand(given.close, wanted, given, io);
   refuseWithoutTerminal(wanted, given, io);
   const carried = await readIncidentLink(wanted, given);
   refuseContradictions({ ...given, ...carried });

@@ -32,6 +32,10 @@ export function addGuide(program: Command, io: Io, onExit: OnExit): void {
       'undo the changes of the newest journal in reverse order, with their `undo` blocks',
     )
     .option(
+      '--close <run>',
+      'close a run that has not ended well, so that its changes may be made again; it runs no step',
+    )
+    .option(
       '--journal <file>',
       'journal file, or an incident that a browser has saved (default: a new file in `.runbook/journal/`)',
     )
@@ -51,6 +55,7 @@ export function addGuide(program: Command, io: Io, onExit: OnExit): void {
         ["runbook guide 'https://docs.example/disk-full/#incident=…'", 'go on from a browser'],
         ['runbook guide disk-full.md --undo', 'undo the changes of the last run'],
         ['runbook guide disk-full.md --rollback --resume', 'take its section Rollback'],
+        ['runbook guide disk-full.md --close 3f9c0a71d2b8', 'keep the changes of a failed run'],
         ['runbook guide disk-full.md --fixture', 'for training'],
       ]),
     )

@@ -1,7 +1,8 @@
 // Finds the journal to resume, and checks that it can be resumed.
 
+import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { basename } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { UserError } from '../../../errors.ts';
 import { hasMask } from '../../../mask/secrets.ts';
 import type { Runbook } from '../../../model/runbook.ts';
@@ -9,18 +10,14 @@ import { readProcess } from '../../../shell/process-table.ts';
 import { type Journal, relocateEntries } from '../../log/journal.ts';
 import type { PageLibrary } from '../../log/library.ts';
 import { listUndoneSteps, splitUndoRuns } from './changes.ts';
-import {
-  isSamePlace,
-  journalsOf,
-  openJournal,
-  refuseUnreadable,
-  type StoredJournal,
-} from './file.ts';
+import { openProjectJournal, type StoredJournal } from './file.ts';
+import { findBase, type JournalHome } from './home.ts';
+import { compareJournals, isSameTarget, journalsOf, refuseUnreadable } from './list.ts';
 import { type JournalProgress, readProgress } from './progress.ts';
 import { dropReusedNames } from './renamed-parameters.ts';
 import { readSavedShell, type SavedShell } from './replay.ts';
 import { listStepEntries } from './step-entries.ts';
-import { readStepStatuses } from './step-history.ts';
+import { hasRun } from './step-history.ts';
 
 export interface Found extends StoredJournal {
   readonly progress: JournalProgress;
@@ -29,6 +26,8 @@ export interface Found extends StoredJournal {
   readonly isUndone: boolean;
   /** A journal in which steps of Rollback have run since this one was last written. */
   readonly rolledBackIn?: string;
+  /** The folder in which its steps began, if that is another one of this project than the working directory. */
+  readonly firstFolder?: string | undefined;
   /** For an undo or a rollback: what has happened since the run, each as a phrase. */
   readonly since?: readonly string[];
 }
@@ -45,16 +44,17 @@ export interface Wanted {
 }
 
 /** The named file, or the newest incomplete journal of this page. For Rollback, a complete main path will do too. */
-export function findJournal(runbook: Runbook, wanted: Wanted, cwd: string): Found {
+export function findJournal(runbook: Runbook, wanted: Wanted, home: JournalHome): Found {
   const { named, isRollback } = wanted;
-  const opened = named === undefined ? newestOpen(runbook, wanted, cwd) : openJournal(named, cwd);
+  const opened =
+    named === undefined ? newestOpen(runbook, wanted, home) : openProjectJournal(named, home);
   const stored = relocate(opened, runbook, wanted);
   const { path, start } = stored;
   const { forward, undoing } = splitUndoRuns(stored);
   if (!isRollback && listStepEntries(undoing).some(({ undoes }) => undoes !== undefined))
     throw new UserError(
       `Changes of \`${path}\` have been undone, so it cannot be resumed`,
-      '`--undo` undoes the rest; without `--resume`, the page starts over',
+      '`--undo` undoes the rest, and then the page can start over',
     );
   const progress = readProgress(forward);
   const isOfRollback = start.rollback === true;
@@ -76,10 +76,19 @@ export function findJournal(runbook: Runbook, wanted: Wanted, cwd: string): Foun
     );
   }
   refuseIfWritten(stored);
-  const rolledBackIn = isRollback ? undefined : rollbackSince(stored, runbook, cwd);
+  const rolledBackIn = isRollback ? undefined : rollbackSince(stored, runbook, home);
   const since = isUndone ? describeUndone(stored) : [];
   const shell = readShell(forward, runbook, wanted);
-  return { ...stored, progress, shell, isUndone, since, ...(rolledBackIn && { rolledBackIn }) };
+  const firstFolder = findFirstFolder(stored, home);
+  const found = { ...stored, progress, shell, isUndone, since, firstFolder };
+  return { ...found, ...(rolledBackIn && { rolledBackIn }) };
+}
+
+/** Commands may have relative paths, so a run goes on in the folder in which it began. */
+function findFirstFolder({ path, start }: StoredJournal, home: JournalHome): string | undefined {
+  const base = start.folder === undefined ? findBase(path, home) : home.root;
+  const folder = resolve(base, start.folder ?? '.');
+  return folder !== home.cwd && existsSync(folder) ? folder : undefined;
 }
 
 /** Its writer may have had another working directory. */
@@ -96,24 +105,25 @@ function relocate(stored: StoredJournal, { file }: Runbook, { pages }: Wanted): 
 export function findLastRun(
   { file }: Runbook,
   wanted: Wanted,
-  cwd: string,
+  home: JournalHome,
 ): StoredJournal | undefined {
-  return journalsOf(file, cwd).find((journal) => {
+  return journalsOf(file, home).find((journal) => {
     const { practice, rollback, target } = journal.start;
     const isSameWork =
-      isSamePlace(target, wanted.place) && listOtherValues(journal, wanted.values).length === 0;
+      isSameTarget(target, wanted.place) && listOtherValues(journal, wanted.values).length === 0;
     return !practice && !rollback && isSameWork && hasRun(journal);
   });
 }
 
 /** The named file, or the newest journal of this page in which a step may have changed something. */
-export function findJournalToUndo(runbook: Runbook, wanted: Wanted, cwd: string): Found {
+export function findJournalToUndo(runbook: Runbook, wanted: Wanted, home: JournalHome): Found {
   const { named } = wanted;
-  const changed = journalsOf(runbook.file, cwd).filter(
+  const changed = journalsOf(runbook.file, home).filter(
     (journal) => !journal.start.practice && listStepEntries(journal).some(({ change }) => change),
   );
-  const opened = named === undefined ? chooseJournal(changed, wanted) : openJournal(named, cwd);
-  if (named === undefined) refuseUnreadable(runbook.file, cwd, opened);
+  const opened =
+    named === undefined ? chooseJournal(changed, wanted) : openProjectJournal(named, home);
+  if (named === undefined) refuseUnreadable(runbook.file, home, opened);
   if (opened === undefined)
     throw new UserError(
       `No journal of \`${runbook.file}\` has a change to undo`,
@@ -127,12 +137,13 @@ export function findJournalToUndo(runbook: Runbook, wanted: Wanted, cwd: string)
   refuseIfWritten(stored);
   const { forward } = splitUndoRuns(stored);
   const shell = readShell(forward, runbook, wanted);
-  const rolledBackIn = rollbackSince(stored, runbook, cwd);
+  const rolledBackIn = rollbackSince(stored, runbook, home);
   return {
     ...stored,
     progress: readProgress(forward),
     shell,
     isUndone: false,
+    firstFolder: findFirstFolder(stored, home),
     since: describeLaterRun(stored, shell, changed),
     ...(rolledBackIn && { rolledBackIn }),
   };
@@ -143,7 +154,7 @@ function chooseJournal(
   journals: readonly StoredJournal[],
   { place, values }: Pick<Wanted, 'place' | 'values'>,
 ): StoredJournal | undefined {
-  const here = journals.filter(({ start }) => isSamePlace(start.target, place));
+  const here = journals.filter(({ start }) => isSameTarget(start.target, place));
   const fitting = here.find((journal) => listOtherValues(journal, values).length === 0);
   return fitting ?? here[0] ?? journals[0];
 }
@@ -169,16 +180,16 @@ export function describeUndone(journal: Journal): readonly string[] {
 
 /** An undo puts back what was there before its own change, and so also takes back what a later run has done. */
 function describeLaterRun(
-  { start }: Journal,
+  stored: StoredJournal,
   { variables }: SavedShell,
   changed: readonly StoredJournal[],
 ): readonly string[] {
   const later = changed.find((other) => {
     const isSameWork =
-      isSamePlace(other.start.target, start.target) &&
+      isSameTarget(other.start.target, stored.start.target) &&
       listOtherValues(other, variables).length === 0;
     const isOpen = !other.start.rollback && listUndoneSteps(other).length === 0;
-    return other.start.at > start.at && isSameWork && isOpen;
+    return compareJournals(other, stored) > 0 && isSameWork && isOpen;
   });
   return later ? [`a later run has made changes with the same values, see \`${later.path}\``] : [];
 }
@@ -187,22 +198,24 @@ function readShell(journal: Journal, page: Runbook, { pages }: Wanted): SavedShe
   return dropReusedNames(readSavedShell(pages, journal), journal, page);
 }
 
-function rollbackSince(stored: Journal, { file }: Runbook, cwd: string): string | undefined {
+function rollbackSince(
+  stored: StoredJournal,
+  { file }: Runbook,
+  home: JournalHome,
+): string | undefined {
   const lastAt = ({ start, entries }: Journal): string => (entries.at(-1) ?? start).at;
-  return journalsOf(file, cwd).find((other) => {
+  return journalsOf(file, home).find((other) => {
     const { rollback, target } = other.start;
-    const isSince = lastAt(other) > lastAt(stored) && isSamePlace(target, stored.start.target);
-    return rollback === true && hasRun(other) && isSince;
+    // Their times say nothing if the clock was set back between them.
+    const isSetBack = compareJournals(other, stored) > 0 && other.start.at < stored.start.at;
+    const isSince = isSetBack || lastAt(other) > lastAt(stored);
+    return rollback && hasRun(other) && isSince && isSameTarget(target, stored.start.target);
   })?.path;
 }
 
-function hasRun(journal: Journal): boolean {
-  return [...readStepStatuses(journal).values()].some(({ begunAt }) => begunAt.length > 0);
-}
-
-function newestOpen({ file }: Runbook, wanted: Wanted, cwd: string): StoredJournal {
+function newestOpen({ file }: Runbook, wanted: Wanted, home: JournalHome): StoredJournal {
   const { isRollback } = wanted;
-  const open = journalsOf(file, cwd).filter((journal) => {
+  const open = journalsOf(file, home).filter((journal) => {
     const { practice, rollback } = journal.start;
     // A run that was left before its first step has nothing to undo, and no values.
     if (practice || (isRollback && !hasRun(journal))) return false;
@@ -210,7 +223,7 @@ function newestOpen({ file }: Runbook, wanted: Wanted, cwd: string): StoredJourn
     return rollback ? isRollback && !isComplete : isRollback || !isComplete;
   });
   const found = chooseJournal(open, wanted);
-  refuseUnreadable(file, cwd, found);
+  refuseUnreadable(file, home, found);
   if (found !== undefined) return found;
   throw new UserError(
     `There is no unfinished journal of \`${file}\` to resume`,
@@ -219,7 +232,7 @@ function newestOpen({ file }: Runbook, wanted: Wanted, cwd: string): StoredJourn
 }
 
 /** Refuses a journal that another process is still writing. */
-function refuseIfWritten(journal: StoredJournal): void {
+export function refuseIfWritten(journal: StoredJournal): void {
   const { path } = journal;
   const { witness } = readProgress(journal);
   // A server for assistants lives longer than its runs.

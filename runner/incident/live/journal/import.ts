@@ -8,24 +8,29 @@ import type { PageLibrary } from '../../log/library.ts';
 import { Replay } from '../../log/replay.ts';
 import { omitSecrets } from '../../log/share.ts';
 import type { LoggedVisit } from '../../log/visit.ts';
-import { JournalWriter, journalsOf, newJournalPath, type StoredJournal } from './file.ts';
+import { JournalWriter, type StoredJournal } from './file.ts';
+import type { JournalHome } from './home.ts';
+import { journalsOf, newJournalPath } from './list.ts';
 
 export interface ImportPlace {
   readonly pages: PageLibrary;
   /** The first line of a new journal. */
   readonly start: Start;
-  readonly cwd: string;
+  readonly home: JournalHome;
 }
 
 /** Returns the path of the journal. An incident that began in a terminal here goes on in the journal that it has. */
-export function importIncident(shared: SharedIncident, { pages, start, cwd }: ImportPlace): string {
+export function importIncident(
+  shared: SharedIncident,
+  { pages, start, home }: ImportPlace,
+): string {
   const incident = omitSecrets(placeIncident(shared, pages, start.file));
-  const own = journalsOf(start.file, cwd).find((each) => each.start.at === incident.startedAt);
+  const own = journalsOf(start.file, home).find((each) => each.start.at === incident.startedAt);
   const entries = new Translation(new Replay(pages, incident)).listEntries();
   const added = own ? listAdded(own, entries) : [...listParameters(pages, incident), ...entries];
   const writer = own
-    ? JournalWriter.reopen(own, cwd)
-    : JournalWriter.create(newJournalPath(start.file, cwd), cwd, {
+    ? JournalWriter.reopen(own, home)
+    : JournalWriter.create(newJournalPath(start.file, home), home, {
         ...start,
         at: incident.startedAt,
         alert: { labels: incident.labels, defaults: listDefaults(pages, incident) },
@@ -117,6 +122,8 @@ class Translation {
       command: step.code,
       each: Object.keys(elements).length > 0 ? elements : undefined,
       routed: isRouted || undefined,
+      // Whoever has made a link must not choose where an undo acts.
+      place: undefined,
       ...this.#describeChange(visit),
     } as const;
     if (entry.kind === 'copy') return { ...entry, ...facts };

@@ -33,7 +33,11 @@ export function journalMarkdown(journal: Journal): string {
     '## Timeline',
     '',
     writeItem(start.at, `${began}: ${nameWitness(witness)}`),
-    ...writeTimeline(entries, (entry) => readFacts(entry, start.file)),
+    ...writeTimeline(
+      entries,
+      (entry) => readFacts(entry, start.file),
+      (index) => oneLine(describeOutcome({ start, entries: entries.slice(0, index + 1) })),
+    ),
   ];
   return `${lines.join('\n')}\n`;
 }

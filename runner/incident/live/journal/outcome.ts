@@ -9,7 +9,7 @@ export function describeOutcome(journal: Journal): string {
   const { forward, undoing } = splitUndoRuns(journal);
   // An undo only begins once the run is over.
   const open =
-    undoing.entries.length > 0
+    undoing.entries.length > 0 || forward.entries.at(-1)?.kind === 'close'
       ? 'killed'
       : 'not finished: the run was killed, or is still going on';
   const end = describeEnd(forward) ?? open;
@@ -22,7 +22,9 @@ export function describeOutcome(journal: Journal): string {
 }
 
 function describeEnd(journal: Journal): string | undefined {
-  const close = journal.entries.findLast(({ kind }) => kind === 'close' || kind === 'resume');
+  const close = journal.entries.findLast(
+    (entry) => entry.kind === 'resume' || (entry.kind === 'close' && !entry.closedBy),
+  );
   if (close?.kind !== 'close') return undefined;
   const { early, how, step } = close;
   if (early !== undefined)

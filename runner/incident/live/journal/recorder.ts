@@ -5,7 +5,7 @@ import { type DecisionRow, describeWhen } from '../../../model/decision.ts';
 import type { StepReport } from '../../../model/report.ts';
 import { stepKey } from '../../../model/route.ts';
 import type { Step } from '../../../model/runbook.ts';
-import { classOf, isChange } from '../../../model/step-class.ts';
+import { classOf } from '../../../model/step-class.ts';
 import { mayAssign } from '../../../model/step-variables.ts';
 import type { Halt } from '../../../plan/walk/draft.ts';
 import { mapBindings } from '../../../plan/walk/map-values.ts';
@@ -17,6 +17,8 @@ import type { StepVisit } from '../../../run/visit.ts';
 import type { Approval, EntryOf } from '../../log/entries.ts';
 import { shortenOutput } from '../../screens/shorten.ts';
 import type { Briefer } from '../briefer.ts';
+import type { RunMemory } from '../memory/run-memory.ts';
+import { makesChange, readSubject, type Subject } from '../memory/subject.ts';
 import type { JournalWriter } from './file.ts';
 import { omitEmpty, saveUndoValues, type UndoValuePlaces } from './undo-values.ts';
 
@@ -28,6 +30,7 @@ export interface RecorderParts extends UndoValuePlaces {
   readonly briefer: Briefer;
   /** Whether a person or an assistant is asked before each step. */
   readonly isLed: boolean;
+  readonly memory: Pick<RunMemory, 'markChange' | 'markResult'>;
   /** Is awaited before each step that may change something, and throws if it must not begin. */
   readonly beforeChange: (visit: StepVisit) => Promise<void>;
   /** Uses up the approvals of a step that is about to run, and throws if it lacks one. */
@@ -56,13 +59,16 @@ export class JournalRecorder implements Recorder {
 
   /** The journal says that the step has begun before it does. */
   async run<Ran extends RanStep>(turn: RecordedTurn, execute: () => Promise<Ran>): Promise<Ran> {
-    const { variables, briefer, beforeChange, takeApproval } = this.#parts;
+    const { variables, briefer, memory, beforeChange, takeApproval } = this.#parts;
     const { step } = turn;
     const approval = takeApproval(turn);
     if (classOf(step) !== 'read-only') await beforeChange(turn);
+    const place = await briefer.places.begin(turn);
     const environment = briefer.environmentOf(step);
-    const before = await this.#describeChange(turn, 'before');
-    this.#write(turn, { kind: 'copy', ...this.#place(turn), ...before, approval });
+    const subject = makesChange(turn) ? await readSubject(turn, variables) : undefined;
+    const before = await this.#describeChange(turn, 'before', subject);
+    if (subject || turn.undoes) await memory.markChange(turn, subject);
+    this.#write(turn, { kind: 'copy', ...this.#place(turn), ...before, place, approval });
     this.#ran.set(stepKey(turn.phase.file, step), turn);
     const ran = await execute();
     variables.restore(ran.captured);
@@ -70,7 +76,8 @@ export class JournalRecorder implements Recorder {
     briefer.noteRun(step, ran);
     this.#write(turn, {
       ...this.#describeResult(turn, ran.report),
-      ...markUnread(step, ran, await this.#describeChange(turn, 'after')),
+      ...markUnread(step, ran, await this.#describeChange(turn, 'after', subject)),
+      place: await briefer.places.end(turn),
       captured: this.#show(ran.captured),
       shell: await this.#describeShell(turn, ran),
       environment: Object.keys(environment).length > 0 ? environment : undefined,
@@ -78,6 +85,7 @@ export class JournalRecorder implements Recorder {
       isRolledBack: ran.report.rolledBack,
       isShellLost: ran.isShellLost || undefined,
     });
+    await memory.markResult();
     return ran;
   }
 
@@ -176,11 +184,11 @@ export class JournalRecorder implements Recorder {
   async #describeChange(
     turn: RecordedTurn,
     moment: 'before' | 'after',
+    subject: Subject | undefined,
   ): Promise<Pick<Result, 'change' | 'undoes'>> {
-    const { walk, phase, step, undoes } = turn;
-    if (undoes !== undefined) return { undoes: undoes.change.at };
-    if (walk.program.source.undoneSteps || phase.kind !== 'steps' || !isChange(step)) return {};
-    return { change: await saveUndoValues(turn, moment, this.#parts) };
+    if (turn.undoes !== undefined) return { undoes: turn.undoes.change.at };
+    if (subject === undefined) return {};
+    return { change: { ...(await saveUndoValues(turn, moment, this.#parts)), subject } };
   }
 
   /** Teardown takes down what the run has set up, so it also runs if the journal has no room for it. */
@@ -235,12 +243,14 @@ function markUnread(
 ): Pick<Result, 'change' | 'undoes'> {
   const { change } = described;
   if (change === undefined || !isShellLost || report.outcome !== 'pass') return described;
-  const unread = Object.keys(change.values).filter((name) => mayAssign(step.code, name));
+  const unread = Object.keys(change.values).filter(
+    (name) => mayAssign(step.code, name) || change.indirect?.includes(name),
+  );
   const omitUnread = <Value>(all: Readonly<Record<string, Value>> = {}) =>
     Object.fromEntries(Object.entries(all).filter(([name]) => !unread.includes(name)));
   return {
     change: {
-      at: change.at,
+      ...change,
       values: omitUnread(change.values),
       saved: omitEmpty(omitUnread(change.saved)),
       given: omitEmpty(omitUnread(change.given)),

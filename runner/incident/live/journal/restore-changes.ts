@@ -130,5 +130,5 @@ function listUncertain(step: Step, { begun, last }: Try, recall: Recall): readon
     Object.keys(last.shell?.variables ?? {}).some(
       (name) => name in after && before[name] === after[name],
     );
-  return listLostNames(step, { before, after, isShellLost });
+  return listLostNames(step, { before, after, isShellLost, indirect: last.change?.indirect ?? [] });
 }

@@ -104,3 +104,8 @@ export function describeAbove(
     }),
   ];
 }
+
+/** Returns whether any step of the journal has begun. */
+export function hasRun(journal: Journal): boolean {
+  return [...readStepStatuses(journal).values()].some(({ begunAt }) => begunAt.length > 0);
+}

@@ -50,10 +50,12 @@ export async function saveUndoValues(
       lost.add(name);
     }
   }
+  const indirect = turn.listIndirect(step, undoNames);
   return {
     at: walk.state.clock,
     values: { ...all, ...Object.fromEntries(hidden.map(([name]) => [name, withheld])) },
     lost: lost.size > 0 ? [...lost] : undefined,
+    indirect: indirect.length > 0 ? indirect : undefined,
     saved: omitEmpty(saved),
     given: omitEmpty(given),
   };

@@ -53,3 +53,18 @@ test('a change that loads nothing keeps the target of an earlier step', async ()
   await guide([], 'y', 'u', 'y');
   expect(effects()).toEqual(['a down', 'a up']);
 });
+
+test('a value that a function should have set is not taken from an earlier step', async () => {
+  const remember = fence('bash name=define risk=read-only', 'remember() { OLD=$1; }');
+  const undo = fence('bash undo timeout=30s', 'echo "back to $OLD" >>effects');
+  const { guide, effects } = await open(
+    remember +
+      fence('bash name=first risk=mutating', 'remember one') +
+      undo +
+      fence('bash name=second risk=mutating timeout=2s', 'remember two && sleep 20') +
+      undo,
+  );
+  expect(await guide([], 'y', 'y', 'u', 'y')).toContain('first set OLD');
+  expect(await guide(['--undo'], 'y')).toContain('`second`: its undo lacks `OLD`');
+  expect(effects()).toEqual([]);
+});
