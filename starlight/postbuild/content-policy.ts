@@ -2,10 +2,10 @@
 // address for what lies beside it. Each page has its own. /_headers lists no hashes, because some hosts drop long lines:
 // https://developers.cloudflare.com/pages/configuration/headers/
 import { createHash } from 'node:crypto';
-import { readFile, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Element, Root } from 'hast';
-import { elementsOf, parseHtml, toHtml } from './html.ts';
+import { changePages } from './site-files.ts';
+import { applyEdits, findAttribute, listTags, type Tag } from './tags.ts';
 
 interface Hashes {
   readonly scripts: ReadonlySet<string>;
@@ -16,34 +16,18 @@ interface Hashes {
 
 /** Returns the page with its policy, and otherwise the same bytes. `path` is for the message. */
 function addPolicy(html: string, path: string): string {
-  const elements = elementsOf(parseHtml(html));
-  return insertPolicy(html, elements, findCharset(elements, path).position?.end.offset);
+  const tags = listTags(html);
+  // The policy must come before everything that it is about.
+  const charset = tags.find((tag) => tag.name === 'meta' && findAttribute(tag, 'charset'));
+  if (charset === undefined)
+    throw new Error(`\`${path}\` has no \`<meta charset>\` to put its content policy after`);
+  const content = policy(hashesOf(tags)).replaceAll('"', '&quot;');
+  const text = `<meta http-equiv="content-security-policy" content="${content}">`;
+  return applyEdits(html, [{ start: charset.end, end: charset.end, text }]);
 }
 
-/** Returns the text of a page that is parsed already, with its policy. Parsing is the slowest part of this step. */
-export function formatWithPolicy(page: Root, path: string): string {
-  const elements = elementsOf(page);
-  const html = toHtml(page.children);
-  const charset = toHtml([findCharset(elements, path)]);
-  return insertPolicy(html, elements, html.indexOf(charset) + charset.length);
-}
-
-/** The policy must come before everything that it is about. */
-function findCharset(elements: readonly Element[], path: string): Element {
-  const charset = elements.find(({ properties }) => properties['charSet'] !== undefined);
-  if (charset !== undefined) return charset;
-  throw new Error(`\`${path}\` has no \`<meta charset>\` to put its content policy after`);
-}
-
-function insertPolicy(html: string, elements: readonly Element[], at: number | undefined): string {
-  const content = policy(hashesOf(elements)).replaceAll('"', '&quot;');
-  return `${html.slice(0, at)}<meta http-equiv="content-security-policy" content="${content}">${html.slice(at)}`;
-}
-
-/** `pages` are the paths of those that have no policy yet. */
-export async function writeContentPolicy(site: string, pages: readonly string[]): Promise<void> {
-  for (const path of pages)
-    await writeFile(join(site, path), addPolicy(await readFile(join(site, path), 'utf8'), path));
+export async function writeContentPolicy(site: string): Promise<void> {
+  await changePages(site, addPolicy);
   const headers = {
     // Only a header can say who may show the page in a frame.
     'Content-Security-Policy': "frame-ancestors 'none'",
@@ -83,16 +67,12 @@ function policy({ scripts, styles, attributes }: Hashes): string {
   ].join('; ');
 }
 
-function hashesOf(elements: readonly Element[]): Hashes {
+function hashesOf(tags: readonly Tag[]): Hashes {
   const inside = (name: string): ReadonlySet<string> =>
-    new Set(
-      elements.flatMap(({ tagName, children: [text] }) =>
-        tagName === name && text?.type === 'text' ? [hashOf(text.value)] : [],
-      ),
-    );
-  const attributes = elements.flatMap(({ properties: { style } }) =>
-    typeof style === 'string' ? [hashOf(style)] : [],
-  );
+    new Set(tags.flatMap((tag) => (tag.name === name && tag.text ? [hashOf(tag.text)] : [])));
+  const attributes = tags
+    .flatMap((tag) => findAttribute(tag, 'style') ?? [])
+    .map(({ value }) => hashOf(value));
   return { scripts: inside('script'), styles: inside('style'), attributes: new Set(attributes) };
 }
 

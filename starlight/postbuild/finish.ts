@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { splitLocale } from '../../runner/index.ts';
 import type { Options } from '../options.ts';
 import type { Project } from '../project.ts';
-import { formatWithPolicy, writeContentPolicy } from './content-policy.ts';
-import { offlinePageName, writeOfflinePage } from './offline-page.ts';
-import { oneFileName, writeOneFile } from './one-file.ts';
+import { writeContentPolicy } from './content-policy.ts';
+import { writeOfflinePage } from './offline-page.ts';
+import { writeOneFile } from './one-file.ts';
 import { writeSearch } from './search.ts';
 import { writeServiceWorker } from './service-worker.ts';
 import { shareStyles } from './shared-styles.ts';
@@ -24,17 +24,12 @@ export async function finishSite(
   const pages = found.filter(
     ({ url }) => splitLocale(layout.locales, url)[0] === layout.locales[0],
   );
-  if (contentPolicy) await shareStyles(site, base, formatWithPolicy);
+  if (contentPolicy) await shareStyles(site, base);
   if (oneFile && search)
     await writeOneFile(site, pages, { ...oneFile, search, base, wording: locales[0] });
   for (const [path, render] of Object.entries(options.standalonePages))
     await writeFile(join(site, path), await render(site));
   if (offline) await writeOfflinePage(site, base, locales[0]);
-  const added = [
-    ...(offline ? [offlinePageName] : []),
-    ...(oneFile && search ? [oneFileName] : []),
-    ...Object.keys(options.standalonePages).filter((path) => path.endsWith('.html')),
-  ];
-  if (contentPolicy) await writeContentPolicy(site, added);
+  if (contentPolicy) await writeContentPolicy(site);
   if (offline) await writeServiceWorker(site, base, offline);
 }

@@ -3,7 +3,6 @@
 import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { select, selectAll } from 'hast-util-select';
 import { toPagePath } from '../address.ts';
 import { useHtmlLabels } from '../labels/html.ts';
 import { siteLabels } from '../labels/site.ts';
@@ -11,14 +10,20 @@ import { type Wording, wordingMeta } from '../labels/translate.ts';
 import type { Options } from '../options.ts';
 import { buildIndex, type SearchedPage, type SearchSettings } from '../search/ranking.ts';
 import { escapeHtml } from '../text/html.ts';
-import { elementsOf, parseHtml, toHtml } from './html.ts';
 import { scriptText } from './script.ts';
 import { filesOf, findPageFile } from './site-files.ts';
+import {
+  applyEdits,
+  type Edit,
+  findAttribute,
+  hasClass,
+  listTags,
+  sliceElement,
+  sliceMain,
+  type Tag,
+} from './tags.ts';
 
 export const oneFileName = 'runbooks.html';
-
-/** What needs other files, and the lists of scenarios, which are long. */
-const leftOut = 'script, .offline, details.alert-pictures, .page-tests details';
 
 interface OneFileOptions extends NonNullable<Options['oneFile']> {
   readonly search: SearchSettings;
@@ -82,25 +87,63 @@ export async function writeOneFile(
 
 /** The content of a page, with names and links that are unique among all pages. */
 function ownPart(html: string, url: string, inside: ReadonlySet<string>, base: string): string {
-  const main = select('main', parseHtml(html));
-  if (main === undefined) throw new Error(`The page ${url} has no \`main\` element`);
-  const dropped = new Set<unknown>(selectAll(leftOut, main));
-  for (const element of elementsOf(main)) {
-    element.children = element.children.filter((child) => !dropped.has(child));
-    const { properties } = element;
-    for (const name of ['id', 'htmlFor']) {
-      if (properties[name] !== undefined) properties[name] = `${nameOf(url)}--${properties[name]}`;
-    }
-    if (typeof properties['href'] !== 'string') continue;
-    // A query cannot reach a page within the file.
-    const [path, anchor] = properties['href'].replace(/\?[^#]*/, '').split('#');
-    const target = toPagePath(
-      path?.startsWith('.') ? join(url, path) : path?.slice(base.length) || url,
-    );
-    if (inside.has(target))
-      properties['href'] = `#${nameOf(target)}${anchor === undefined ? '' : `--${anchor}`}`;
+  const main = sliceMain(listTags(html));
+  const [first, last] = [main[0], main.at(-1)];
+  if (first === undefined || last === undefined)
+    throw new Error(`The page ${url} has no \`main\` element`);
+  const content = main.slice(1, -1);
+  const cuts = listCuts(content);
+  const renames = content
+    .filter((tag) => !cuts.some(({ start, end }) => start <= tag.start && tag.end <= end))
+    .flatMap((tag) => [...renameIds(tag, url), ...pointIntoFile(tag, url, inside, base)]);
+  const outside = [
+    { start: 0, end: first.end, text: '' },
+    { start: last.start, end: html.length, text: '' },
+  ];
+  return applyEdits(html, [...outside, ...cuts, ...renames]);
+}
+
+/** Removes what needs other files, and the lists of scenarios, which are long. */
+function listCuts(tags: readonly Tag[]): readonly Edit[] {
+  const cuts: Edit[] = [];
+  const findEnd = (index: number): number => sliceElement(tags, index).at(-1)?.end ?? 0;
+  let endOfTests = 0;
+  for (const [index, tag] of tags.entries()) {
+    if (tag.start < (cuts.at(-1)?.end ?? 0)) continue;
+    if (hasClass(tag, 'page-tests')) endOfTests = findEnd(index);
+    const isLong = tag.name === 'details' && tag.start < endOfTests;
+    const needsFiles =
+      tag.name === 'script' ||
+      hasClass(tag, 'offline') ||
+      (tag.name === 'details' && hasClass(tag, 'alert-pictures'));
+    if (isLong || needsFiles) cuts.push({ start: tag.start, end: findEnd(index), text: '' });
   }
-  return toHtml(main.children);
+  return cuts;
+}
+
+function renameIds(tag: Tag, url: string): readonly Edit[] {
+  return ['id', 'for'].flatMap((name) => {
+    const old = findAttribute(tag, name);
+    return old ? { ...old, text: `${name}="${escapeHtml(`${nameOf(url)}--${old.value}`)}"` } : [];
+  });
+}
+
+function pointIntoFile(
+  tag: Tag,
+  url: string,
+  inside: ReadonlySet<string>,
+  base: string,
+): readonly Edit[] {
+  const href = findAttribute(tag, 'href');
+  if (href === undefined) return [];
+  // A query cannot reach a page within the file.
+  const [path, anchor] = href.value.replace(/\?[^#]*/, '').split('#');
+  const target = toPagePath(
+    path?.startsWith('.') ? join(url, path) : path?.slice(base.length) || url,
+  );
+  if (!inside.has(target)) return [];
+  const place = `#${nameOf(target)}${anchor === undefined ? '' : `--${anchor}`}`;
+  return [{ ...href, text: `href="${escapeHtml(place)}"` }];
 }
 
 async function embedPictures(html: string, site: string, base: string): Promise<string> {

@@ -3,14 +3,13 @@
 import { createHash } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { selectAll } from 'hast-util-select';
 import { toPagePath } from '../address.ts';
 import type { Options } from '../options.ts';
-import { parseHtml } from './html.ts';
 import { offlinePageName } from './offline-page.ts';
 import { oneFileName } from './one-file.ts';
 import { scriptText } from './script.ts';
 import { filesOf, findPageFile } from './site-files.ts';
+import { findAttribute, listTags, sliceMain } from './tags.ts';
 
 const needed = [
   '_astro/*',
@@ -57,8 +56,8 @@ async function listLinkedPages(
   for (const file of files.filter((each) => each.endsWith('.html') && each !== oneFileName)) {
     const html = await readFile(join(site, file), 'utf8');
     if (!html.includes('class="page-tests')) continue;
-    for (const { properties } of selectAll('main a[href^="/"]', parseHtml(html))) {
-      const path = String(properties['href']).replace(/[?#].*/, '');
+    for (const link of sliceMain(listTags(html)).filter(({ name }) => name === 'a')) {
+      const path = findAttribute(link, 'href')?.value.replace(/[?#].*/, '') ?? '';
       if (!path.startsWith(`${base}/`)) continue;
       const page = findPageFile(site, toPagePath(decodeURI(path.slice(base.length))));
       if (page !== undefined) linked.add(page);

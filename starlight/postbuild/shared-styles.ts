@@ -3,21 +3,15 @@
 import { createHash } from 'node:crypto';
 import { glob, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Root } from 'hast';
-import { elementsOf, parseHtml } from './html.ts';
 import { changePages } from './site-files.ts';
+import { applyEdits, findAttribute, listTags } from './tags.ts';
 
 const marks = /data-astro-cid-(\w+)/g;
 
 /** What only sets variables; anything else may be changed by scripts, and stays. */
 const variables = /^(?:\s*--[\w-]+:[^;]*(?:;|$))+$/;
 
-/** `format` turns a page back into text. */
-export async function shareStyles(
-  site: string,
-  base: string,
-  format: (page: Root, path: string) => string,
-): Promise<void> {
+export async function shareStyles(site: string, base: string): Promise<void> {
   const numbers = new Map<string, number>();
   const names = new Map<string, string>();
   const shorten = (text: string): string =>
@@ -26,17 +20,16 @@ export async function shareStyles(
       names.set(id, name);
       return name;
     });
-  await changePages(site, (html, path) => {
-    const page = parseHtml(shorten(html));
-    for (const { properties } of elementsOf(page)) {
-      const style = properties['style'];
-      if (typeof style !== 'string' || !variables.test(style)) continue;
-      const number = numbers.get(style) ?? numbers.size;
-      numbers.set(style, number);
-      properties['style'] = undefined;
-      properties['dataS'] = number;
-    }
-    return format(page, path);
+  await changePages(site, (html) => {
+    const page = shorten(html);
+    const edits = listTags(page).flatMap((tag) => {
+      const style = findAttribute(tag, 'style');
+      if (style === undefined || !variables.test(style.value)) return [];
+      const number = numbers.get(style.value) ?? numbers.size;
+      numbers.set(style.value, number);
+      return { ...style, text: `data-s="${number}"` };
+    });
+    return applyEdits(page, edits);
   });
   const css = [...numbers].map(([style, number]) => `[data-s="${number}"]{${style}}`).join('\n');
   const hash = createHash('sha256').update(css).digest('hex').slice(0, 8);

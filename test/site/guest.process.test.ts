@@ -4,10 +4,10 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { dirname, join } from 'node:path';
 import { select, selectAll } from 'hast-util-select';
 import { beforeAll, expect, test } from 'vitest';
-import { parseHtml, toHtml } from '../../starlight/postbuild/html.ts';
 import { runCli } from '../runner/cli/run-cli.ts';
 import { checkLinks } from './support/dead-links.ts';
 import { disk, docs, guestProject, writeConfig } from './support/guest-project.ts';
+import { parseHtml, toHtml } from './support/html.ts';
 import { project } from './support/project.ts';
 import { astro } from './support/scratch-site.ts';
 

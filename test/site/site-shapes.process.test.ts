@@ -5,7 +5,7 @@ import { selectAll } from 'hast-util-select';
 import { type Browser, chromium } from 'playwright';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { lightChromiumPath } from '../../scripts/processes/chromium-path.ts';
-import { parseHtml } from '../../starlight/postbuild/html.ts';
+import { parseHtml } from './support/html.ts';
 import { project } from './support/project.ts';
 import { astro } from './support/scratch-site.ts';
 import { staticHost } from './support/static-host.ts';

@@ -1,4 +1,4 @@
-// Finished HTML pages as syntax trees.
+// Finished HTML pages as syntax trees, from a parser that follows the standard.
 import type { Element, Nodes, Root, RootContent } from 'hast';
 import { rehype } from 'rehype';
 
