@@ -26,10 +26,15 @@ export function replaceLine(line: Line, texts: readonly string[]): readonly Line
   return texts.map((text) => ({ ...line, text }));
 }
 
-/** `body` has no front matter. The line numbers of the tree are its indexes plus 1. */
+/** Most stages of an import leave a page as it is, so the next one needs the same tree. */
+let lastParsed: { readonly text: string; readonly tree: Root } | undefined;
+
+/** `body` has no front matter. The line numbers of the tree are its indexes plus 1. The tree must not be changed. */
 export function parseBody(body: readonly Line[]): Root {
   // A rule in the first line must not be read as the start of front matter.
-  return parseMarkdown(joinLines(body).replace(/^---$/m, (rule, at) => (at === 0 ? '***' : rule)));
+  const text = joinLines(body).replace(/^---$/m, (rule, at) => (at === 0 ? '***' : rule));
+  if (lastParsed?.text !== text) lastParsed = { text, tree: parseMarkdown(text) };
+  return lastParsed.tree;
 }
 
 /** Returns indexes of lines, of which `end` is the first after the node. */
