@@ -1,10 +1,20 @@
-// What `npm start` executes: the six core procedures and one incident. The tests run them on each kind of host.
+// The scenarios that `npm start` executes.
+const locate = (scenario: string): string => `content/_scenarios/${scenario}.md`;
+
+/** A deployment, an incident and a restore. */
 export const firstScenarios = [
   'planned/cluster-deployed',
-  'planned/node-added',
-  'planned/node-removed',
-  'planned/partition-healed',
-  'planned/mistake-undone',
-  'upgrades/whole-upgrade',
   'drain/forgotten',
-].map((scenario) => `content/_scenarios/${scenario}.md`);
+  'planned/mistake-undone',
+].map(locate);
+
+/** For `--all`: the six core procedures and the incident. */
+export const coreScenarios = [
+  ...firstScenarios,
+  ...[
+    'planned/node-added',
+    'planned/node-removed',
+    'planned/partition-healed',
+    'upgrades/whole-upgrade',
+  ].map(locate),
+];

@@ -1,19 +1,16 @@
 // Runs pages of this repository on test clusters, for `npm start` and `npm run verify`.
 import { availableParallelism } from 'node:os';
-import { createInterface } from 'node:readline';
 import { execa } from 'execa';
 
 interface Options {
   readonly verb?: 'run' | 'vacuity' | undefined;
-  /** Takes each line that the runner would print on standard output. */
-  readonly onLine?: (line: string) => void;
 }
 
 /** Returns the runner's exit code. `hosts`: a value of `ENGRAM_TEST_HOSTS`. */
 export async function runPages(
   hosts: string,
   args: readonly string[],
-  { verb = 'run', onLine }: Options = {},
+  { verb = 'run' }: Options = {},
 ): Promise<number> {
   // On a terminal, Ctrl-C reaches the runner too. If this process ended first, the runner would skip its teardown.
   const stay = (): void => undefined;
@@ -24,7 +21,7 @@ export async function runPages(
   const jobs = verb === 'vacuity' ? `${3 * availableParallelism()}` : usual;
   // Machines serve one runbook after the other, and end with the runner. Kept ones must outlive it.
   const reuse = args.includes('--keep') ? '' : 'ENGRAM_TEST_REUSE_WHILE=$$';
-  const runner = execa(
+  const { exitCode } = await execa(
     'sh',
     [
       ...['-c', `${reuse} exec "$@"`, 'runbook'],
@@ -32,12 +29,10 @@ export async function runPages(
     ],
     {
       env: { ENGRAM_TEST_HOSTS: hosts },
-      stdio: ['inherit', onLine ? 'pipe' : 'inherit', 'inherit'],
+      stdio: 'inherit',
       reject: false,
     },
   );
-  if (onLine && runner.stdout) createInterface(runner.stdout).on('line', onLine);
-  const { exitCode } = await runner;
   process.off('SIGINT', stay);
   return exitCode ?? 3;
 }

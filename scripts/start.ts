@@ -1,30 +1,31 @@
-// `npm start`: executes the six core procedures and one incident, builds the site with their verdicts, and serves it.
+// `npm start`: executes a deployment, an incident and a restore, builds the site with their verdicts, and serves it.
 
-import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { parseArgs, styleText } from 'node:util';
 import { execa } from 'execa';
 import { docsPath, docsUrl } from '../ops/cli/docs.ts';
 import { buildPublishedSite } from './build-site.ts';
-import { firstScenarios } from './first-scenarios.ts';
-import { runPages } from './run-pages.ts';
+import { coreScenarios, firstScenarios } from './first-scenarios.ts';
 import { formatResult, showSeconds } from './start/progress.ts';
+import { runScenarios } from './start/run-scenarios.ts';
 import { summarizeRuns } from './start/summary.ts';
 
-const report = '.runbook/report.json';
-const details = '.runbook/report.txt';
+const usage = `Usage: npm start [-- OPTION…]
 
-const usage = `Usage: npm start [-- --fresh]
-
-Executes the six core procedures and one incident against test clusters, and builds the site with their verdicts.
+Executes a deployment, an incident and a restore against test clusters, and builds the site with their verdicts.
 On a terminal, it then serves the site until Ctrl-C.
 
+  --all    execute all six core procedures, and the incident
   --fresh  also execute pages that have passed, and have not changed since
 `;
 
-function readOptions(): { readonly fresh?: boolean } {
+function readOptions(): { readonly all?: boolean; readonly fresh?: boolean } {
   try {
     const { values } = parseArgs({
-      options: { fresh: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } },
+      options: {
+        all: { type: 'boolean' },
+        fresh: { type: 'boolean' },
+        help: { type: 'boolean', short: 'h' },
+      },
     });
     if (!values.help) return values;
     process.stdout.write(usage);
@@ -46,23 +47,19 @@ async function quickestHosts(): Promise<string> {
   return failed ? 'loopback' : 'namespaces-or-loopback';
 }
 
-/** Returns the runner's exit code. The details are printed only if something has not passed. */
-async function runFirstScenarios(hosts: string, isFresh: boolean): Promise<number> {
-  // A run that is refused writes neither.
-  for (const file of [report, details]) rmSync(file, { force: true });
-  const reporters = ['--reporter', 'tap', '--reporter', `brief:${details}`, '--report', report];
-  const args = [...firstScenarios, ...reporters, ...(isFresh ? ['--fresh'] : [])];
-  const code = await showSeconds((print) =>
-    runPages(hosts, args, {
-      onLine(line) {
-        const result = formatResult(line);
-        if (result !== undefined) print(result);
-      },
+/** Returns the runners' exit codes. The details are printed only for what has not passed. */
+async function showScenarios(scenarios: readonly string[], isFresh: boolean): Promise<number[]> {
+  const hosts = process.env['ENGRAM_TEST_HOSTS'] ?? (await quickestHosts());
+  console.log(styleText('bold', `Executing ${scenarios.length} runbooks, each on its own cluster`));
+  const runs = await showSeconds((print) =>
+    runScenarios(scenarios, { hosts, isFresh }, ({ runbooks }) => {
+      for (const runbook of runbooks) print(formatResult(runbook));
     }),
   );
-  if (code !== 0 && existsSync(details)) console.log(`\n${readFileSync(details, 'utf8')}`);
-  if (existsSync(report)) console.log(summarizeRuns(JSON.parse(readFileSync(report, 'utf8'))));
-  return code;
+  for (const { exitCode, details } of runs) if (exitCode !== 0) console.log(`\n${details}`);
+  const runbooks = runs.flatMap((run) => run.runbooks);
+  if (runbooks.length > 0) console.log(summarizeRuns({ runbooks }));
+  return runs.map(({ exitCode }) => exitCode);
 }
 
 /** Says nothing unless it fails. */
@@ -82,14 +79,11 @@ async function serveSite(): Promise<string> {
   return `http://localhost:${port}${docsPath}/status/`;
 }
 
-const { fresh } = readOptions();
-const hosts = process.env['ENGRAM_TEST_HOSTS'] ?? (await quickestHosts());
-console.log(
-  styleText('bold', `Executing ${firstScenarios.length} runbooks, each on its own cluster`),
-);
-const code = await runFirstScenarios(hosts, fresh === true);
+const { all, fresh } = readOptions();
+const codes = await showScenarios(all ? coreScenarios : firstScenarios, fresh === true);
 // A page that fails is shown on the site, but a refused or interrupted run has nothing to show.
-if (![0, 1, 3].includes(code)) process.exit(code);
+const stopped = codes.find((code) => ![0, 1, 3].includes(code));
+if (stopped !== undefined) process.exit(stopped);
 console.log(styleText('bold', '\nBuilding the site with these results'));
 if (!(await buildSite())) process.exit(3);
 console.log(
@@ -97,4 +91,5 @@ console.log(
     ? `The site is at ${styleText('cyan', await serveSite())} until you press Ctrl-C.`
     : `\`npm run preview\` serves the site at http://localhost:4321${docsPath}/status/`,
 );
-process.exitCode = code;
+// A failure outranks an error.
+process.exitCode = codes.includes(1) ? 1 : Math.max(...codes);

@@ -17,7 +17,7 @@ jobs:
       # The workspace belongs to another user than the container's: https://github.com/actions/runner/issues/2033
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       # First, because it must work without what the tests install.
-      - run: npm start
+      - run: npm start -- --all
         timeout-minutes: 15
       # The set-up gets psql 14 and 18 from conda-forge.
       - uses: mamba-org/setup-micromamba@v3

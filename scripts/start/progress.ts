@@ -1,5 +1,6 @@
 // The lines that `npm start` prints while it works.
 import { styleText } from 'node:util';
+import type { RunbookReport } from '../../runner/index.ts';
 
 /** Shows the seconds on a terminal until `work` ends. It passes a function that prints a line above them. */
 export async function showSeconds<Value>(
@@ -21,15 +22,17 @@ export async function showSeconds<Value>(
   }
 }
 
-/** The test point of a whole runbook, as in `ok 1 - Add a node (add.md) # time=2400.000ms`. Those of steps are indented. */
-const testPoint = /^(not )?ok \d+ - (.*) \(\S+\) # (?:time=([\d.]+)ms|SKIP (.*))$/;
-
-/** Returns the result of a runbook for a line of the runner's TAP, if that line has one. */
-export function formatResult(tapLine: string): string | undefined {
-  const [, not, title, ms, skip] = testPoint.exec(tapLine) ?? [];
-  if (title === undefined) return undefined;
-  if (skip !== undefined) return `${styleText('yellow', '-')} ${title}  ${skip}`;
-  return `${not ? styleText('red', '✗') : styleText('green', '✓')} ${title}  ${styleText('dim', formatSeconds(Number(ms)))}`;
+export function formatResult({
+  title,
+  scenario,
+  outcome,
+  reason,
+  durationMs,
+}: RunbookReport): string {
+  const name = scenario ? `${title} › ${scenario.title}` : title;
+  if (outcome === 'skip') return `${styleText('yellow', '-')} ${name}  ${reason}`;
+  const mark = outcome === 'pass' ? styleText('green', '✓') : styleText('red', '✗');
+  return `${mark} ${name}  ${styleText('dim', formatSeconds(durationMs))}`;
 }
 
 function formatSeconds(ms: number): string {

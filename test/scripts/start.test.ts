@@ -4,16 +4,14 @@ import { expect, test } from 'vitest';
 import { formatResult } from '../../scripts/start/progress.ts';
 import { summarizeRuns } from '../../scripts/start/summary.ts';
 
-test('each runbook gets one line, and its steps get none', () => {
-  const tap = [
-    '# Subtest: Add (a.md)',
-    '    ok 1 - step (one) # time=5.000ms',
-    'ok 1 - Add (a.md) # time=2400.000ms',
-    'not ok 2 - Drain (b.md) # time=900.000ms',
-    'ok 3 - Heal (c.md) # SKIP It needs nft',
+test('each runbook gets one line, with its time or the reason why it did not run', () => {
+  const runbooks = [
+    { title: 'Add', scenario: { title: 'Under load' }, outcome: 'pass', durationMs: 2400 },
+    { title: 'Drain', outcome: 'error', durationMs: 900 },
+    { title: 'Heal', outcome: 'skip', reason: 'It needs nft' },
   ];
-  const lines = tap.flatMap((line) => formatResult(line) ?? []).map(stripVTControlCharacters);
-  expect(lines).toEqual(['✓ Add  2 s', '✗ Drain  1 s', '- Heal  It needs nft']);
+  const lines = runbooks.map(formatResult).map(stripVTControlCharacters);
+  expect(lines).toEqual(['✓ Add › Under load  2 s', '✗ Drain  1 s', '- Heal  It needs nft']);
 });
 
 test('the summary counts failures and earlier passes, and names only gaps that the runs had', () => {
