@@ -1,7 +1,9 @@
-// The real command line as a user starts it: its own process, its own folder.
+// The real command line as a user calls it, in a folder of its own.
 import { readFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { execa, type Options } from 'execa';
+import { callCli, canCallCli } from './call-cli.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
 export const node = process.execPath;
@@ -14,8 +16,13 @@ export const main = join(root, 'node_modules/.cache/runbook/bin/runbook.cjs');
 export const cliEnvironment: Readonly<Record<string, string>> = {
   PATH: process.env['PATH'] ?? '',
   HOME: process.env['HOME'] ?? '/',
-  TMPDIR: process.env['TMPDIR'] ?? '/tmp',
-  XDG_STATE_HOME: join(process.env['TMPDIR'] ?? '/tmp', 'state'),
+  // Each test file has another temporary folder.
+  get TMPDIR() {
+    return tmpdir();
+  },
+  get XDG_STATE_HOME() {
+    return join(tmpdir(), 'state');
+  },
   // Many tests have a page and a target of the same names, and each has its own folder.
   RUNBOOK_LOCKS: '.runbook/locks',
 };
@@ -37,7 +44,27 @@ export function startCli(cwd: string, args: readonly string[], options: Options 
   });
 }
 
-export async function runCli(
+/** These commands read the streams of their process, or run until it gets a signal. */
+const lastingCommands = ['approve', 'drill', 'guide', 'lsp', 'mcp', 'receive', 'train', 'watch'];
+
+/** The lock and the journal of a live run name its process, and a kept fixture outlives it. */
+const lastingOptions = /^--(?:target|keep|version)(?:=|$)/;
+
+/** Runs a command to its end. It gets a process of its own only if it needs one. */
+export function runCli(
+  cwd: string,
+  args: readonly string[],
+  env: Readonly<Record<string, string>> = {},
+): Promise<CliResult> {
+  const needsProcess =
+    lastingCommands.includes(args[0] ?? '') || args.some((word) => lastingOptions.test(word));
+  return needsProcess || !canCallCli()
+    ? spawnCli(cwd, args, env)
+    : callCli(cwd, args, { ...cliEnvironment, ...env });
+}
+
+/** Runs a command to its end in the bundled program, for a test that is about the process or the bundle. */
+export async function spawnCli(
   cwd: string,
   args: readonly string[],
   env: Readonly<Record<string, string>> = {},

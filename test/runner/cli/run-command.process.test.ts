@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runReportSchema } from '../../../runner/index.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { noTemplate, page, readIfThere, runCli } from './run-cli.ts';
+import { noTemplate, page, readIfThere, spawnCli } from './run-cli.ts';
 
 const good = page('## Steps\n\n```bash\necho 42\n```\n\n```text expect\n<integer above 41>\n```\n');
 const wrong = page('## Steps\n\n```bash name=count\necho 41\n```\n\n```text expect\n42\n```\n');
@@ -21,7 +21,7 @@ describe('runbook run', () => {
       'docs/notes.md': reference,
       ...config,
     });
-    const { exitCode, stdout, stderr } = await runCli(folder, ['run', 'docs']);
+    const { exitCode, stdout, stderr } = await spawnCli(folder, ['run', 'docs']);
     expect(stderr).toBe('');
     expect(stdout.replaceAll(/\d+(\.\d+)? m?s\b/g, 'TIME').replace(/\n {2}os .*/, '')).toBe(
       'Rotate the keys  docs/a.md\n  ✓ Steps › step-1  TIME\n\n✓ 1 passed  1 runbook, 1 step, 2 assertions, TIME\n',
@@ -32,7 +32,7 @@ describe('runbook run', () => {
 
   test('names a page that asks for far more time than it takes', async () => {
     const folder = await scratchFolder({ 'a.md': good.replace('5m', '2h'), ...config });
-    const { exitCode, stdout } = await runCli(folder, ['run', 'a.md']);
+    const { exitCode, stdout } = await spawnCli(folder, ['run', 'a.md']);
     expect(exitCode).toBe(0);
     expect(stdout).toMatch(
       /\n {2}estimate {2}a\.md says 120 min, a person needs about 3 min, including .+ for commands\n/,
@@ -41,7 +41,7 @@ describe('runbook run', () => {
 
   test('ends with 1 when a step does not hold, and names the line of the page', async () => {
     const folder = await scratchFolder({ 'a.md': good, 'b.md': wrong, ...config });
-    const { exitCode, stdout } = await runCli(folder, ['run', '.']);
+    const { exitCode, stdout } = await spawnCli(folder, ['run', '.']);
     expect(exitCode).toBe(1);
     expect(stdout).toContain('    b.md:12\n    $ echo 41\n');
     expect(stdout).toContain('\n    b.md:17  - expected  + actual\n      - 42\n      + 41\n');
@@ -51,7 +51,7 @@ describe('runbook run', () => {
   test('writes a report for each reporter that has a file, and text for people besides', async () => {
     const folder = await scratchFolder({ 'a.md': wrong, ...config });
     const args = ['--reporter', 'junit:out/new/a.xml', '--reporter', 'markdown:a.md.txt'];
-    const { exitCode, stdout } = await runCli(folder, ['run', 'a.md', ...args]);
+    const { exitCode, stdout } = await spawnCli(folder, ['run', 'a.md', ...args]);
     expect(exitCode).toBe(1);
     expect(stdout).toContain('✗ 1 failed');
     expect(readIfThere(join(folder, 'out/new/a.xml'))).toMatch(/^<\?xml [\s\S]*<\/testsuites>\n$/);
@@ -63,7 +63,7 @@ describe('runbook run', () => {
   test('prints one report instead of the text for people', async () => {
     const folder = await scratchFolder({ 'a.md': good, ...config });
     const args = ['--reporter', 'tap', '--reporter', 'json:r.json'];
-    const { exitCode, stdout } = await runCli(folder, ['run', 'a.md', ...args], {
+    const { exitCode, stdout } = await spawnCli(folder, ['run', 'a.md', ...args], {
       FORCE_COLOR: '1',
     });
     expect(exitCode).toBe(0);
@@ -78,7 +78,7 @@ describe('runbook run', () => {
       file: '',
       ...config,
     });
-    const { exitCode, stderr } = await runCli(folder, [
+    const { exitCode, stderr } = await spawnCli(folder, [
       'run',
       'a.md',
       '--reporter',
@@ -97,14 +97,14 @@ describe('runbook run', () => {
       'b.md': broken,
       ...config,
     });
-    const { exitCode, stdout, stderr } = await runCli(folder, ['run', '.']);
+    const { exitCode, stdout, stderr } = await spawnCli(folder, ['run', '.']);
     expect(exitCode).toBe(2);
     expect(stdout).toContain('! b.md Rotate the keys  Unexpected attribute `timout`');
     expect(stderr).toContain('b.md:12:9 error Unexpected attribute `timout`, expected `timeout`');
     expect(stderr).toContain('b.md:17:1 error Unexpected `<integr>`');
     expect(stderr).toMatch(/2 errors, 1 warning in 2 files, the other pages run\n\n$/);
     expect(readIfThere(join(folder, 'ran'))).toBe('');
-    const alone = await runCli(folder, ['run', 'b.md']);
+    const alone = await spawnCli(folder, ['run', 'b.md']);
     expect(alone).toMatchObject({ exitCode: 2, stdout: '' });
     expect(alone.stderr).toMatch(/nothing was run\n$/);
   });
@@ -112,13 +112,13 @@ describe('runbook run', () => {
   test('ends with 3 when there is nothing to run', async () => {
     const folder = await scratchFolder({ 'notes.md': reference });
     await mkdir(join(folder, 'empty'));
-    expect(await runCli(folder, ['run', 'notes.md'])).toEqual({
+    expect(await spawnCli(folder, ['run', 'notes.md'])).toEqual({
       exitCode: 3,
       stdout: '',
       stderr:
         'error: No runbook found in 1 page: a runbook has a `runbook:` key in its front matter\n',
     });
-    expect(await runCli(folder, ['run', 'empty'])).toEqual({
+    expect(await spawnCli(folder, ['run', 'empty'])).toEqual({
       exitCode: 3,
       stdout: '',
       stderr: 'error: No `.md` file found in the given paths\n',
@@ -132,14 +132,14 @@ describe('runbook run', () => {
         '---\ntitle: Target\nfixture:\n---\n\n## Setup\n\n```bash\nexit 4\n```\n',
       ...config,
     });
-    const { exitCode, stdout } = await runCli(folder, ['run', '.']);
+    const { exitCode, stdout } = await spawnCli(folder, ['run', '.']);
     expect(stdout).toContain('! fixture setup: Setup › step-1');
     expect(exitCode).toBe(3);
   });
 
   test('with --json prints the report and nothing else', async () => {
     const folder = await scratchFolder({ 'a.md': wrong, ...config });
-    const { exitCode, stdout } = await runCli(folder, ['run', 'a.md', '--json']);
+    const { exitCode, stdout } = await spawnCli(folder, ['run', 'a.md', '--json']);
     const report = runReportSchema.parse(JSON.parse(stdout));
     expect(exitCode).toBe(1);
     expect(report.totals).toEqual({
@@ -158,7 +158,7 @@ describe('runbook run', () => {
 
   test('with --report writes the same report besides, and no draft of it stays', async () => {
     const folder = await scratchFolder({ 'a.md': good, ...config });
-    const { exitCode, stdout } = await runCli(folder, [
+    const { exitCode, stdout } = await spawnCli(folder, [
       'run',
       'a.md',
       '--report',
@@ -177,7 +177,7 @@ describe('runbook run', () => {
       taken: 'a file',
       ...config,
     });
-    const { exitCode, stderr } = await runCli(folder, [
+    const { exitCode, stderr } = await spawnCli(folder, [
       'run',
       'a.md',
       '--report',
@@ -199,10 +199,10 @@ describe('runbook run', () => {
       'docs/deep/runbook.config.ts': noTemplate,
     });
     const deep = join(folder, 'docs/deep');
-    const run = await runCli(deep, ['run', 'a.md']);
+    const run = await spawnCli(deep, ['run', 'a.md']);
     expect(run.stdout).toContain('Rotate the keys  a.md  with Target\n');
     expect(run.exitCode).toBe(0);
-    const alone = await runCli(deep, ['run', '../_fixtures/target.md']);
+    const alone = await spawnCli(deep, ['run', '../_fixtures/target.md']);
     expect(alone).toEqual({
       exitCode: 2,
       stdout: '',

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../../support/scratch.ts';
-import { cliEnvironment, main, node, noTemplate, page, runCli } from './run-cli.ts';
+import { cliEnvironment, main, node, noTemplate, page, spawnCli } from './run-cli.ts';
 
 const text = page('## Steps\n\n```bash\necho "$CITY"\n```\n\n```text expect\nKöln\n```\n');
 const config = "export const config = {\n  template: [], local: true, env: { CITY: 'Köln' } };\n";
@@ -19,7 +19,7 @@ test.for([
 ] as const)('a config in %s is refused', async ([, bytes]) => {
   const folder = await scratchFolder({ 'a.md': text });
   writeFileSync(join(folder, 'runbook.config.mjs'), bytes);
-  const { exitCode, stderr } = await runCli(folder, ['run', 'a.md']);
+  const { exitCode, stderr } = await spawnCli(folder, ['run', 'a.md']);
   expect(stderr).toContain('Unexpected encoding of `runbook.config.mjs`, expected UTF-8');
   expect(exitCode).toBe(2);
 });
@@ -27,13 +27,15 @@ test.for([
 test.for(['mjs', 'ts'])('a config in `.%s` may begin with a byte order mark', async (extension) => {
   const name = `runbook.config.${extension}`;
   const folder = await scratchFolder({ 'a.md': text, [name]: `\ufeff${config}` });
-  expect(await runCli(folder, ['run', 'a.md'])).toMatchObject({ exitCode: 0 });
+  expect(await spawnCli(folder, ['run', 'a.md'])).toMatchObject({ exitCode: 0 });
 });
 
 test('an alert may be nested to any depth', async () => {
   const alert = `${'{"data":'.repeat(50_000)}{"alerts":[{"labels":{}}]}${'}'.repeat(50_000)}`;
   const folder = await scratchFolder({ 'a.md': text, 'runbook.config.mjs': config, alert });
-  expect(await runCli(folder, ['run', 'a.md', '--alert', 'alert'])).toMatchObject({ exitCode: 0 });
+  expect(await spawnCli(folder, ['run', 'a.md', '--alert', 'alert'])).toMatchObject({
+    exitCode: 0,
+  });
 });
 
 test.for([
@@ -46,7 +48,7 @@ test.for([
     'team/runbook.config.mjs': noTemplate,
   });
   const env = marker === 'README' ? { GITHUB_WORKSPACE: folder } : {};
-  const { stdout } = await runCli(join(folder, 'team'), ['check', 'docs', '--sarif'], env);
+  const { stdout } = await spawnCli(join(folder, 'team'), ['check', 'docs', '--sarif'], env);
   const [{ physicalLocation }] = JSON.parse(stdout).runs[0].results[0].locations;
   expect(physicalLocation.artifactLocation.uri).toBe('team/docs/a.md');
 });
@@ -72,12 +74,12 @@ test('output that is nested too deeply is refused in words', async () => {
     'runbook.config.mjs': noTemplate,
     deep: '['.repeat(50_000) + ']'.repeat(50_000),
   });
-  expect((await runCli(folder, ['run', 'a.md'])).stdout).toContain('deeper than 500 levels');
+  expect((await spawnCli(folder, ['run', 'a.md'])).stdout).toContain('deeper than 500 levels');
 });
 
 test('import says that a page is too long to run', async () => {
   const folder = await scratchFolder({ 'a.t': `  $ yes\n${'  a line\n'.repeat(200_000)}` });
-  expect(await runCli(folder, ['import', 'a.t'])).toMatchObject({
+  expect(await spawnCli(folder, ['import', 'a.t'])).toMatchObject({
     exitCode: 0,
     stderr: expect.stringContaining('runs only with at most 1048576'),
   });

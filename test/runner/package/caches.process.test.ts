@@ -7,7 +7,7 @@ import { counting, runbookPage } from '../../../scripts/bench/pages.ts';
 import { bundleRunner } from '../../../scripts/bundle/runner.ts';
 import { needsPrograms } from '../../support/needs.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { page, runCli } from '../cli/run-cli.ts';
+import { page, spawnCli } from '../cli/run-cli.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
 
@@ -36,7 +36,7 @@ test('a cache folder that cannot be entered is done without', async () => {
   const cwd = await scratchFolder({ 'page.md': runbookPage(counting(1)) });
   // Even root cannot enter a link that leads to itself.
   symlinkSync('cache', join(cwd, 'cache'));
-  const ran = await runCli(cwd, ['run', 'page.md'], { XDG_CACHE_HOME: join(cwd, 'cache') });
+  const ran = await spawnCli(cwd, ['run', 'page.md'], { XDG_CACHE_HOME: join(cwd, 'cache') });
   expect(ran).toMatchObject({ exitCode: 0 });
 });
 
@@ -55,7 +55,7 @@ test(
     });
     const listCodes = async (env = {}) => {
       const variables = { XDG_CACHE_HOME: join(cwd, 'cache'), ...env };
-      const { stdout } = await runCli(cwd, ['check', 'docs/page.md', '--json'], variables);
+      const { stdout } = await spawnCli(cwd, ['check', 'docs/page.md', '--json'], variables);
       const codes = JSON.parse(stdout).diagnostics.map(({ code }) => code);
       return codes.filter((code) => /dead-link|shellcheck/.test(code));
     };

@@ -3,7 +3,7 @@ import { chmod, cp, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../../support/scratch.ts';
-import { main, node, runCli } from '../cli/run-cli.ts';
+import { main, node, spawnCli } from '../cli/run-cli.ts';
 
 test('the runner does to sample pages what its own runbook says', async () => {
   const folder = await scratchFolder({
@@ -15,7 +15,7 @@ test('the runner does to sample pages what its own runbook says', async () => {
   const program = join(folder, 'bin/runbook');
   await writeFile(program, `#!/bin/sh\nexec '${node}' '${main}' "$@"\n`);
   await chmod(program, 0o755);
-  const { exitCode, stdout } = await runCli(folder, ['run', 'runner.md']);
+  const { exitCode, stdout } = await spawnCli(folder, ['run', 'runner.md']);
   expect(stdout).toContain('✓ 8 passed  1 runbook, 8 steps, 16 assertions');
   expect(exitCode).toBe(0);
 }, 120_000);
