@@ -1,8 +1,31 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 
-// Statements about functions, then statements about real processes. Tests with the tag `full` are exhaustive: they run in
-// `npm run test:full` only, each with a counterpart that every change must pass.
+// Each file is in one project. Tests with the tag `full` are exhaustive: they run in `npm run test:full` only, each with a
+// counterpart that every change must pass.
+
+/** Each takes several seconds, so `npm test` leaves them to `npm run check`. */
+const slowUnitTests = [
+  'test/cluster/node/simulation.test.ts',
+  'test/cluster/replication/{simulation,simulation-moves}.test.ts',
+  'test/cluster/swim/simulation-{anything,faults}.test.ts',
+  'test/ops/load/{open-loop,write-once}.test.ts',
+  'test/promises/secrets/false-alarms.test.ts',
+  'test/replay/tables.test.ts',
+  'test/repo/{needs,openapi,package,rooms}.test.ts',
+  'test/runner/authoring/update/properties.test.ts',
+  'test/runner/judge/{jq,properties}.test.ts',
+  'test/runner/page/parse/{any-input,damaged-pages}.test.ts',
+  'test/scripts/test-commands.test.ts',
+];
+/** These join `npm test` by name, so that its time does not grow by itself. They need no more than `npm start` does. */
+const quickProcessTests = [
+  'test/content/one-scenario.process.test.ts',
+  'test/runner/cli/{false-green,live-policy,run-command}.process.test.ts',
+  'test/runner/incident/guide/guide-transcript.process.test.ts',
+  'test/runner/servers/mcp/decisions.process.test.ts',
+  'test/cluster/node/failover.process.test.ts',
+];
 /** Clusters under load and faults: beside others they would prove that the machine is too small. */
 const proofs = 'test/ops/proof/*.process.test.ts';
 /** Kubernetes and Compose, which also need the machine to themselves. */
@@ -18,16 +41,18 @@ const onMachines = [
   'test/content/{false-alarms,healthy-cluster,machines}.process.test.ts',
 ];
 /** The runner uses the whole machine for them, so nothing runs beside. They come early: they find the most. */
-const runbooks = 'test/content/{runbooks,one-scenario,first-scenarios}.process.test.ts';
+const runbooks = 'test/content/runbooks.process.test.ts';
 /** One test for each scenario that `npm run test:full` hands them. */
 const scenarios = 'test/scenarios/*.process.test.ts';
+
+/** Node reads the sources itself, as it does for the programs. No test mocks a module. */
+const experimental = { viteModuleRunner: false, nodeLoader: false };
 
 /** Tests with processes of their own. Deadlines, not expectations: a busy machine may be ten times slower than a quiet one. */
 const ofProcesses = {
   globalSetup: ['test/support/bundle-runner.ts'],
-  setupFiles: ['test/support/own-temporary-folder.ts'],
-  // As for the unit tests, Node reads the sources itself.
-  experimental: { viteModuleRunner: false, nodeLoader: false },
+  setupFiles: ['test/support/own-surroundings.ts'],
+  experimental,
   testTimeout: 120_000,
   hookTimeout: 120_000,
   expect: { poll: { timeout: 30_000 } },
@@ -47,15 +72,25 @@ export default defineConfig({
       {
         extends: true,
         test: {
-          name: 'unit',
-          include: ['test/**/*.test.ts'],
-          exclude: ['test/**/*.process.test.ts', 'test/**/*.e2e.ts'],
-          testTimeout: 60_000,
+          ...ofProcesses,
+          name: 'quick',
+          include: ['test/**/!(*.process).test.ts', ...quickProcessTests],
+          exclude: slowUnitTests,
           sequence: { groupOrder: 0 },
-          // Modules are loaded once a worker instead of once a file.
+          // Modules are loaded once for each worker, and not for each file.
           isolate: false,
-          // Node reads the sources itself, as it does for the programs. No test mocks a module.
-          experimental: { viteModuleRunner: false, nodeLoader: false },
+          maxWorkers: 2,
+        },
+      },
+      {
+        extends: true,
+        test: {
+          name: 'unit',
+          include: slowUnitTests,
+          experimental,
+          testTimeout: 120_000,
+          sequence: { groupOrder: 0 },
+          isolate: false,
           maxWorkers: 2,
         },
       },
@@ -65,8 +100,9 @@ export default defineConfig({
           ...ofProcesses,
           name: 'process',
           include: ['test/**/*.process.test.ts'],
-          exclude: [...onMachines, proofs, containers, runbooks, scenarios],
+          exclude: [...quickProcessTests, ...onMachines, proofs, containers, runbooks, scenarios],
           sequence: { groupOrder: 2 },
+          isolate: false,
           // Most of them wait most of the time.
           maxWorkers: 4,
         },

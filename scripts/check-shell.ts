@@ -1,7 +1,7 @@
 // Runs ShellCheck on every shell script of the checkout.
 import { existsSync, readFileSync } from 'node:fs';
+import { matchesGlob } from 'node:path';
 import { execa } from 'execa';
-import { matchesAny } from './test/files.ts';
 
 /** Scripts with remarks from before the check. Do not add to this list. */
 const exempt = [
@@ -25,7 +25,7 @@ function isShellScript(path: string): boolean {
 const { stdout } = await execa`git ls-files -z --cached --others --exclude-standard`;
 const scripts = stdout
   .split('\0')
-  .filter((path) => isShellScript(path) && !matchesAny(path, exempt));
+  .filter((path) => isShellScript(path) && !exempt.some((each) => matchesGlob(path, each)));
 const { failed } = await execa('shellcheck', ['--', ...scripts], {
   stdio: 'inherit',
   reject: false,

@@ -10,7 +10,7 @@ interface PlaywrightSuite {
     tests: {
       status: string;
       annotations?: { type: string; description?: string }[];
-      results: { error?: { message?: string } }[];
+      results: { duration?: number; error?: { message?: string } }[];
     }[];
   }[];
 }
@@ -36,14 +36,22 @@ export function countBrowserTests(
   if (failures.length === 0 && exitCode !== 0) failures.push('playwright ended with an error');
   if (failures.length === 0 && expected === 0 && !isPartial)
     failures.push('playwright ran no test');
-  const leftOut = report.suites.flatMap(({ file }) => listLeftOut(report, `test/site/${file}`));
+  const files = report.suites.map(({ file }) => `test/site/${file}`);
+  const leftOut = files.flatMap((file) => listLeftOut(report, file));
   // A flaky test counts as failed until its cause is known.
   return {
     passed: expected,
     failed: Math.max(unexpected + flaky, failures.length),
     failures,
+    durations: files.map((file) => ({ file, ms: sumDurations(report, file) })),
     ...(leftOut.length > 0 && { leftOut }),
   };
+}
+
+function sumDurations(report: PlaywrightReport, file: string): number {
+  return listSpecs(report, file)
+    .flatMap(({ tests }) => tests.flatMap(({ results }) => results))
+    .reduce((sum, { duration = 0 }) => sum + duration, 0);
 }
 
 /** `file`: its path from the root. */
@@ -64,7 +72,7 @@ function listLeftOut(report: PlaywrightReport, file: string): NonNullable<Count[
   );
 }
 
-export function listSpecs(report: PlaywrightReport, file: string): PlaywrightSuite['specs'] {
+function listSpecs(report: PlaywrightReport, file: string): PlaywrightSuite['specs'] {
   const collect = ({ specs, suites = [] }: PlaywrightSuite): PlaywrightSuite['specs'] => [
     ...specs,
     ...suites.flatMap(collect),

@@ -2,8 +2,7 @@
 import { pageChecks } from './checks.ts';
 import { matchesFilters } from './files.ts';
 import type { Options } from './options.ts';
-import { fullParts, type Part, partsOfCheck } from './parts.ts';
-import { isQuick } from './quick.ts';
+import { fullParts, type Part, partsOfCheck, quickParts } from './parts.ts';
 
 export interface Choice {
   readonly part: Part;
@@ -13,8 +12,9 @@ export interface Choice {
 /** Returns the parts that have something to run, in their order. */
 export async function choose(options: Options): Promise<readonly Choice[]> {
   const isFull = options.size === 'full';
+  const parts = { quick: quickParts, check: partsOfCheck, full: fullParts }[options.size];
   const choices: Choice[] = [];
-  for (const part of isFull ? fullParts : partsOfCheck) {
+  for (const part of parts) {
     const ids = await (isFull ? chooseForFull(part, options) : chooseForCheck(part, options));
     if (ids.length > 0) choices.push({ part, ids });
   }
@@ -29,14 +29,11 @@ async function chooseForFull(part: Part, options: Options): Promise<readonly str
   return ids.filter((_, at) => at % shard.of === shard.index - 1);
 }
 
-/** `npm test` runs a subset of `npm run check`, unless it is given filters. */
 async function chooseForCheck(part: Part, options: Options): Promise<readonly string[]> {
-  const { size, parts, filters, skipsQuick } = options;
+  const { parts, filters } = options;
   if (filters.length > 0) return await chooseByFilters(part, filters);
   if (parts !== undefined && !parts.includes(part.name)) return [];
-  const ids = await part.list();
-  if (size === 'quick') return ids.filter((id) => isQuick(part.name, id));
-  return skipsQuick ? ids.filter((id) => !isQuick(part.name, id)) : ids;
+  return await part.list();
 }
 
 async function chooseByFilters(part: Part, filters: readonly string[]): Promise<readonly string[]> {

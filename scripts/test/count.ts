@@ -9,6 +9,13 @@ export interface Count {
   failures: string[];
   /** The checks that could not decide, each with what it has printed. */
   undecided?: string[];
+  durations?: Duration[];
+}
+
+/** How long a test file took, with its imports. */
+export interface Duration {
+  file: string;
+  ms: number;
 }
 
 /** A test that needs what this system lacks. */
@@ -48,6 +55,7 @@ export function addCounts(counts: readonly Count[]): Required<Count> {
     failures: counts.flatMap(({ failures }) => failures),
     undecided: counts.flatMap(({ undecided = [] }) => undecided),
     leftOut: counts.flatMap(({ leftOut = [] }) => leftOut),
+    durations: counts.flatMap(({ durations = [] }) => durations),
   };
 }
 
@@ -55,9 +63,15 @@ export function isGreen({ passed, failed, leftOut = [] }: Count, isStrict: boole
   return passed > 0 && failed === 0 && !(isStrict && leftOut.length > 0);
 }
 
+function describeSlowest(durations: readonly Duration[]): string {
+  const slowest = durations.toSorted((left, right) => right.ms - left.ms).slice(0, 5);
+  const lines = slowest.map(({ file, ms }) => `${(ms / 1000).toFixed(1).padStart(7)} s  ${file}`);
+  return ['The slowest files:', ...lines].join('\n');
+}
+
 /** The end of a command's output. */
 export function describeCount(count: Count, notes: readonly string[], isStrict: boolean): string {
-  const { passed, failed, failures, leftOut = [], undecided = [] } = count;
+  const { passed, failed, failures, leftOut = [], undecided = [], durations = [] } = count;
   const byFile = Map.groupBy(leftOut, ({ lacks, file }) => `  ${lacks}: ${file}`);
   const named = [...byFile].map(([start, tests]) =>
     tests.length === 1 ? `${start} > ${tests[0]?.test}` : `${start}, ${tests.length} tests`,
@@ -65,6 +79,7 @@ export function describeCount(count: Count, notes: readonly string[], isStrict: 
   const strictly = isStrict && leftOut.length > 0 ? ', which --strict does not allow' : '';
   const open = undecided.length > 0 ? `, ${undecided.length} not decided` : '';
   const paragraphs = [
+    ...(durations.length > 1 ? [describeSlowest(durations)] : []),
     ...(failures.length > 0 ? [`Failed:\n${failures.join('\n')}`] : []),
     ...(named.length > 0 ? [`Left out, because this system lacks:\n${named.join('\n')}`] : []),
     ...(undecided.length > 0 ? [`Not decided:\n${undecided.join('\n')}`] : []),

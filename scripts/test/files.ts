@@ -1,6 +1,6 @@
 // Lists the test files, and matches paths against patterns and filters.
 import { globSync } from 'node:fs';
-import { posix, relative } from 'node:path';
+import { relative } from 'node:path';
 import { execa } from 'execa';
 
 interface VitestFile {
@@ -27,10 +27,6 @@ export async function listVitestFiles(projects: readonly string[]): Promise<read
 /** Playwright cannot list them before the site is built. */
 export function listBrowserFiles(): readonly string[] {
   return globSync('test/**/*.e2e.ts').sort();
-}
-
-export function matchesAny(path: string, patterns: readonly string[]): boolean {
-  return patterns.some((pattern) => posix.matchesGlob(path, pattern));
 }
 
 /** Without filters, everything matches. */

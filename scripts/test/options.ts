@@ -2,12 +2,12 @@
 import { randomInt } from 'node:crypto';
 import { parseArgs } from 'node:util';
 import { fullParts } from './parts.ts';
+import type { Size } from './suite-run.ts';
 
 export interface Options {
-  readonly size: 'quick' | 'check' | 'full';
+  readonly size: Size;
   readonly filters: readonly string[];
   readonly isStrict: boolean;
-  readonly skipsQuick: boolean;
   readonly seed: number;
   /** Undefined means all of them. */
   readonly parts: readonly string[] | undefined;
@@ -17,17 +17,15 @@ export interface Options {
 const names = fullParts.map(({ name }) => name);
 const usage = `Usage: npm test | npm run check | npm run test:full  [-- OPTION… FILTER…]
 
-  npm test           a few minutes: every part, one scenario, and the site in a browser
-  npm run check      before a merge: linters, types and tests
+  npm test           the unit tests, one scenario, and a few tests with real processes
+  npm run check      before a merge: linters, types, all recorded runs, machines and the browser
   npm run test:full  before a release: also the exhaustive tests, every scenario, coverage and mutants
 
-  FILTER       only the files whose path contains it; \`pages\` checks the pages against the programs and the record
+  FILTER       only the files whose path contains it, which \`npm test\` hands straight to Vitest;
+               \`pages\` checks the pages against the programs and the record
   --strict     fail if a test is left out because this system lacks something
   --no-tests   only the checks: format, types, boundaries, dead code, scripts, pages
   --seed N     for random inputs and clusters: a number, or \`new\` (default: 1)
-
-For check:
-  --skip-quick  leave out what \`npm test\` runs
 
 For test:full:
   --shard I/N  only every Nth file or scenario of each part
@@ -60,21 +58,18 @@ export function parseOptions(args: readonly string[]): Options {
     args: [...args],
     allowPositionals: true,
     options: {
-      ...{ check: flag, full: flag, strict: flag, 'no-tests': flag, 'skip-quick': flag },
+      ...{ check: flag, full: flag, strict: flag, 'no-tests': flag },
       ...{ seed: text, shard: text, part: { ...text, multiple: true } },
     },
   });
-  const { full, check, part, shard, seed } = values;
-  const { 'no-tests': onlyChecks, 'skip-quick': skipsQuick } = values;
+  const { full, check, part, shard, seed, 'no-tests': onlyChecks } = values;
   if (!full && (part || shard)) throw new Error('--part and --shard belong to `npm run test:full`');
-  if (!check && skipsQuick) throw new Error('--skip-quick belongs to `npm run check`');
   const unknown = part?.find((name) => !names.includes(name));
   if (unknown !== undefined) throw new Error(`There is no part \`${unknown}\``);
   return {
     size: full ? 'full' : check || onlyChecks ? 'check' : 'quick',
     filters: positionals,
     isStrict: values.strict,
-    skipsQuick,
     seed: parseSeed(seed),
     parts: onlyChecks ? ['checks'] : part,
     shard: parseShard(shard),

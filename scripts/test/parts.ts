@@ -23,7 +23,7 @@ function defineFiles(name: string, projects = [name]): Part {
     name,
     list: () => listVitestFiles(projects),
     run: runVitest,
-    usesHosts: name !== 'unit',
+    usesHosts: !projects.includes('quick'),
   };
 }
 
@@ -60,10 +60,16 @@ const checksPart: Part = {
 
 const browserPart: Part = { name: 'browser', list: listBrowserFiles, run: runBrowser };
 
+export const quickParts: readonly Part[] = [
+  // The recorded runs are left to `npm test -- pages`: after most edits of a program, only machines can decide.
+  { ...checksPart, title: 'the pages', list: () => ['runbooks'] },
+  { ...defineFiles('quick'), title: 'quick tests' },
+];
+
 export const partsOfCheck: readonly Part[] = [
   checksPart,
   { ...defineFiles('runbooks'), title: 'runbooks on real clusters' },
-  { ...defineFiles('unit'), title: 'unit tests' },
+  { ...defineFiles('unit', ['quick', 'unit']), title: 'unit tests' },
   { ...defineFiles('process'), title: 'tests with real processes' },
   { ...defineFiles('machines'), title: 'tests on machines' },
   { ...defineFiles('proof'), title: 'containers and faults' },
@@ -73,7 +79,7 @@ export const partsOfCheck: readonly Part[] = [
 /** Each can run alone. The scenarios come early: they find the most. */
 export const fullParts: readonly Part[] = [
   checksPart,
-  defineFiles('unit'),
+  defineFiles('unit', ['quick', 'unit']),
   defineScenarios('scenarios', 'best-hosts', (tags) => !tags.includes('kubernetes')),
   defineScenarios(
     'interruptions',

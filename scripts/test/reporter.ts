@@ -42,8 +42,10 @@ export default class implements Reporter {
   async onTestModuleEnd(file: TestModule): Promise<void> {
     const errors = [file, ...file.children.allSuites()].flatMap((suite) => suite.errors());
     const tests = [...file.children.allTests()].map(describeTest);
+    const { collectDuration, duration } = file.diagnostic();
     await send({
       name: file.moduleId,
+      durationMs: collectDuration + duration,
       message: errors.map(describeError).join('\n'),
       assertionResults: tests.filter(({ meta }) => meta?.scenario === undefined),
     });

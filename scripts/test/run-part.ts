@@ -10,7 +10,6 @@ export async function runPart(
   { part, ids }: Choice,
   { size, seed }: Pick<Options, 'size' | 'seed'>,
 ): Promise<Count> {
-  const isFull = size === 'full';
   const log = `${logFolder}/${part.name}.log`;
   const results = new Map<string, Count>();
   const count = await showStage(part.title ?? part.name, ids.length, async (show) => {
@@ -19,7 +18,7 @@ export async function runPart(
       results.set(id, result);
       show(id, result);
     };
-    const total = await part.run(ids, { isFull, seed, log, onResult });
+    const total = await part.run(ids, { size, seed, log, onResult });
     const silent = ids.filter((id) => !results.has(id));
     if (total.failed > 0 || silent.length === 0) return total;
     return addCounts([total, countFailure('No result was reported for:', silent.join('\n'))]);
@@ -27,7 +26,7 @@ export async function runPart(
   if (count.failed === 0) return count;
 
   const hints = [`  log: ${log}`];
-  if (isFull) {
+  if (size === 'full') {
     const failed = ids.filter((id) => results.get(id)?.failed).map((id) => `'${id}'`);
     const words = ['--part', part.name, '--seed', seed, ...failed];
     hints.push(`  repeat: npm run test:full -- ${words.join(' ')}`);

@@ -4,19 +4,19 @@ import { dirname, relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { execa } from 'execa';
 import { chromiumPath } from '../processes/chromium-path.ts';
-import {
-  countBrowserFile,
-  countBrowserTests,
-  listSpecs,
-  type PlaywrightReport,
-} from './browser-tests.ts';
-import { addCounts, type Count, countFailure } from './count.ts';
+import { countBrowserFile, countBrowserTests, type PlaywrightReport } from './browser-tests.ts';
+import { addCounts, type Count, countFailure, type OnResult } from './count.ts';
 import { buildSite, siteUrl } from './site-build.ts';
 import type { SuiteRun } from './suite-run.ts';
 import { countResult, countVitest, type VitestMessage } from './vitest.ts';
 
+/** The tests read these variables in `test/support/`. */
+function describeRun({ size, seed }: Pick<SuiteRun, 'size' | 'seed'>): Record<string, string> {
+  return { TEST_SCOPE: size, TEST_SEED: `${seed}`, ASTRO_TELEMETRY_DISABLED: '1' };
+}
+
 /** Empties the log, and returns an `execa` that writes to it. */
-function createStarter({ isFull, seed, log, env }: SuiteRun) {
+function createStarter({ size, seed, log, env }: SuiteRun) {
   mkdirSync(dirname(log), { recursive: true });
   writeFileSync(log, '');
   function* removeColors(line: unknown) {
@@ -27,12 +27,7 @@ function createStarter({ isFull, seed, log, env }: SuiteRun) {
     stdio: ['ignore', output, output],
     all: true,
     reject: false,
-    env: {
-      TEST_SCOPE: isFull ? 'full' : 'change',
-      TEST_SEED: `${seed}`,
-      ASTRO_TELEMETRY_DISABLED: '1',
-      ...env,
-    },
+    env: { ...describeRun({ size, seed }), ...env },
   });
 }
 
@@ -47,13 +42,38 @@ export async function prepareHosts(): Promise<void> {
   await run`ops/bin/engram-ops cluster prepare`;
 }
 
-export async function runVitest(files: readonly string[], suite: SuiteRun): Promise<Count> {
-  const { isFull, onResult } = suite;
-  const vitest = createStarter(suite)({ ipc: true })('vitest', [
-    ...['run', '--reporter=default', `--reporter=${import.meta.dirname}/reporter.ts`],
-    ...(isFull ? [] : ['--tags-filter=!full']),
-    ...files,
-  ]);
+export function runVitest(files: readonly string[], suite: SuiteRun): Promise<Count> {
+  const isFull = suite.size === 'full';
+  const vitest = createStarter(suite)({ ipc: true })('vitest', listVitestArguments(files, isFull));
+  return followVitest(vitest, isFull, suite.onResult);
+}
+
+/** For `npm test -- PATH`. Vitest prints its own output, so the result has only the figures and what was left out. */
+export async function runVitestDirectly(filters: readonly string[], seed: number): Promise<Count> {
+  const vitest = execa('vitest', listVitestArguments(filters, false), {
+    stdio: 'inherit',
+    ipc: true,
+    reject: false,
+    env: describeRun({ size: 'check', seed }),
+  });
+  const count = await followVitest(vitest, false, () => undefined);
+  return { ...count, failures: [], durations: [] };
+}
+
+function listVitestArguments(filters: readonly string[], isFull: boolean): string[] {
+  const reporters = ['--reporter=default', `--reporter=${import.meta.dirname}/reporter.ts`];
+  return ['run', ...reporters, ...(isFull ? [] : ['--tags-filter=!full']), ...filters];
+}
+
+type VitestProcess = Promise<{ exitCode?: number; all?: unknown }> & {
+  getEachMessage(): AsyncIterable<unknown>;
+};
+
+async function followVitest(
+  vitest: VitestProcess,
+  isFull: boolean,
+  onResult: OnResult,
+): Promise<Count> {
   const messages: VitestMessage[] = [];
   for await (const message of vitest.getEachMessage() as AsyncIterable<VitestMessage>) {
     messages.push(message);
@@ -61,8 +81,8 @@ export async function runVitest(files: readonly string[], suite: SuiteRun): Prom
     message.name = relative('.', message.name);
     onResult(message.name, countResult(message, isFull));
   }
-  const { exitCode, all } = await vitest;
-  return countVitest(messages, exitCode, isFull, all);
+  const { exitCode, all = '' } = await vitest;
+  return countVitest(messages, exitCode, isFull, String(all));
 }
 
 export function needsSiteBuild(files: readonly string[]): boolean {
@@ -71,6 +91,7 @@ export function needsSiteBuild(files: readonly string[]): boolean {
 
 /** Builds only the sites that the files open. */
 export async function runBrowser(files: readonly string[], suite: SuiteRun): Promise<Count> {
+  if (!existsSync(chromiumPath)) return await runEach(files, suite, leaveOutBrowserFile);
   const sites = ['published', 'sample'].filter((site) =>
     files.some((file) => file.startsWith(`test/site/${site}/`)),
   );
@@ -81,32 +102,27 @@ export async function runBrowser(files: readonly string[], suite: SuiteRun): Pro
     SITES: sites.join(' '),
   };
   const run = createStarter({ ...suite, env });
-  const hasBrowser = existsSync(chromiumPath);
   const failure = needsSiteBuild(files) ? await buildSite() : undefined;
   if (failure !== undefined) return failure;
   rmSync(path, { force: true });
   const { exitCode, all } = await run('playwright', [
     ...['test', '--reporter=list,json', '--pass-with-no-tests', ...files],
-    ...(hasBrowser ? [] : ['--list']),
   ]);
   if (!existsSync(path)) return countFailure('playwright wrote no report', all);
   const report = JSON.parse(readFileSync(path, 'utf8')) as PlaywrightReport;
-  const leaveOut = (file: string): Count => {
-    const titles = listSpecs(report, file).map(({ title }) => title);
-    // Without a built site, some files cannot even list their tests.
-    const tests = report.errors.length > 0 ? ['all its tests'] : titles;
-    const leftOut = tests.map((test) => ({ file, test, lacks: 'chromium (or CHROMIUM_PATH)' }));
-    return { passed: 0, failed: 0, failures: [], leftOut };
-  };
-  if (!hasBrowser) return await runEach(files, suite, async (file) => leaveOut(file));
   if (report.errors.length === 0)
     for (const file of files) suite.onResult(file, countBrowserFile(report, file));
   return countBrowserTests(report, exitCode, true);
 }
 
+async function leaveOutBrowserFile(file: string): Promise<Count> {
+  const leftOut = [{ file, test: 'all its tests', lacks: 'chromium (or CHROMIUM_PATH)' }];
+  return { passed: 0, failed: 0, failures: [], leftOut };
+}
+
 /** Of the unit tests. The configuration has the thresholds. */
 export function measureCoverage(names: readonly string[], suite: SuiteRun): Promise<Count> {
-  const run = createStarter({ ...suite, isFull: false });
+  const run = createStarter({ ...suite, size: 'check' });
   return runEach(names, suite, async (name) =>
     countTool(
       name,
@@ -116,7 +132,7 @@ export function measureCoverage(names: readonly string[], suite: SuiteRun): Prom
 }
 
 export function runMutants(areas: readonly string[], suite: SuiteRun): Promise<Count> {
-  const run = createStarter({ ...suite, isFull: false });
+  const run = createStarter({ ...suite, size: 'check' });
   return runEach(areas, suite, async (area) =>
     countTool(
       area,

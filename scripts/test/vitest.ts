@@ -12,13 +12,15 @@ export interface VitestResult {
   /** What went wrong while it was loaded, or in a hook. */
   message: string;
   assertionResults: VitestTest[];
+  /** Only for a file. */
+  durationMs?: number;
 }
 
 /** A string is an error that belongs to no file. */
 export type VitestMessage = VitestResult | string;
 
 export function countResult(result: VitestResult, isFull: boolean): Count {
-  const { name, message, assertionResults: tests } = result;
+  const { name, message, assertionResults: tests, durationMs } = result;
   const failures = tests
     .filter(({ status }) => status === 'failed' || status === 'pending')
     .map((test) =>
@@ -27,7 +29,8 @@ export function countResult(result: VitestResult, isFull: boolean): Count {
   if (message !== '') failures.push(summary(name, message));
   const passed = tests.filter(({ status }) => status === 'passed').length;
   const leftOut = listLeftOut(name, tests, isFull);
-  return { passed, failed: failures.length, failures, leftOut };
+  const durations = durationMs === undefined ? [] : [{ file: name, ms: durationMs }];
+  return { passed, failed: failures.length, failures, leftOut, durations };
 }
 
 /** `exitCode`: undefined after a signal. `output`: all that vitest has printed. */

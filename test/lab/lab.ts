@@ -6,7 +6,10 @@ import { execa } from 'execa';
 export const program = resolve(import.meta.dirname, '../../lab/bin/runbook-lab');
 
 export const labEnv = {
-  RUNBOOK_LAB_HOME: join(tmpdir(), "it's labs"),
+  // Each test file has another temporary folder.
+  get RUNBOOK_LAB_HOME() {
+    return join(tmpdir(), "it's labs");
+  },
   // The set-up has built the Debian layer there.
   RUNBOOK_LAB_CACHE: join(
     process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'),

@@ -2,13 +2,14 @@
 import { expect, test } from 'vitest';
 import { classOf } from '../../runner/model/step-class.ts';
 import { readLibrary } from '../site/support/library.ts';
+import { isQuick } from '../support/scope.ts';
 import { isReplay, scheduleSeeds } from '../support/seeds.ts';
 import { describeAction, indexRecordings, RandomReader } from './reader/random-reader.ts';
 import { listRecordedRuns } from './reader/recorded-runs.ts';
 
 const library = readLibrary();
 const recordings = indexRecordings(library, listRecordedRuns());
-const seeds = scheduleSeeds(100, 10_000);
+const seeds = scheduleSeeds(isQuick ? 20 : 100, 10_000);
 
 test(`${seeds.length} random readers, from the seed ${seeds[0]}, reach no change that the model forbids`, {
   timeout: 60_000 + seeds.length * 1000,

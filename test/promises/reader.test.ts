@@ -2,12 +2,14 @@
 import { beforeAll, expect, test } from 'vitest';
 import { classOf } from '../../runner/model/step-class.ts';
 import { readLibrary } from '../site/support/library.ts';
+import { sampleIfQuick } from '../support/sample.ts';
+import { isQuick } from '../support/scope.ts';
 import { damageKinds, findHarm, listDamages } from './reader/damage.ts';
 import { type Play, playRun, type Turn } from './reader/play.ts';
 import { listRecordedRuns, nameRun, type Selection } from './reader/recorded-runs.ts';
 
 const library = readLibrary();
-const runs = listRecordedRuns();
+const runs = sampleIfQuick(listRecordedRuns());
 const plays: Record<Selection | 'no', Map<string, Play>> = {
   whole: new Map(),
   bare: new Map(),
@@ -36,7 +38,7 @@ test.each(['whole', 'bare', 'no'] as const)(
       difference ? `${name}, ${difference}` : [],
     );
     expect(differences).toEqual([]);
-    expect(listTurns(selection).length).toBeGreaterThan(2000);
+    expect(listTurns(selection).length).toBeGreaterThan(isQuick ? 100 : 2000);
   },
 );
 
@@ -48,7 +50,10 @@ test('output that is pasted from the command to the prompt is questioned only if
   expect(questioned.map(nameStep)).toEqual([]);
 });
 
-test('output alone is rarely questioned, although it cannot show that it is whole', () => {
+// A sample is too small for this share.
+test('output alone is rarely questioned, although it cannot show that it is whole', {
+  skip: isQuick,
+}, () => {
   const turns = listTurns('bare');
   const questioned = turns.filter(({ answer }) => answer === 'questioned');
   expect(questioned.length / turns.length, questioned.map(nameStep).join(' ')).toBeLessThan(0.025);
@@ -76,8 +81,11 @@ async function listHarm(isWanted: (turns: readonly Turn[]) => boolean): Promise<
         if (reached) harm.set(`${damage.kind} ${nameStep(turn)}`, story);
       }
     }
-  expect([...tried].sort()).toEqual(damageKinds.toSorted());
-  expect([...harm.keys()]).toEqual(expect.arrayContaining(exceptions));
+  // Only all runs together have every kind of damage, and the exceptions.
+  if (!isQuick) {
+    expect([...tried].sort()).toEqual(damageKinds.toSorted());
+    expect([...harm.keys()]).toEqual(expect.arrayContaining(exceptions));
+  }
   return [...harm].flatMap(([key, story]) => (exceptions.includes(key) ? [] : `${key} ${story}`));
 }
 

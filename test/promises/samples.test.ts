@@ -4,6 +4,8 @@ import { beforeAll, expect, test } from 'vitest';
 import { answerWithOutput, offerStep } from '../../runner/incident/log/index.ts';
 import { usedNames } from '../../runner/model/used-names.ts';
 import { readLibrary } from '../site/support/library.ts';
+import { sampleIfQuick } from '../support/sample.ts';
+import { isQuick } from '../support/scope.ts';
 import { replaceWord } from './reader/damage.ts';
 import { playRun, type Turn } from './reader/play.ts';
 import { listRecordedRuns, readTerminal } from './reader/recorded-runs.ts';
@@ -23,7 +25,7 @@ const turns = new Map<string, Turn>();
 beforeAll(async () => {
   const library = readLibrary();
   const played = new Set<string>();
-  for (const run of listRecordedRuns()) {
+  for (const run of sampleIfQuick(listRecordedRuns())) {
     const steps = run.trace.visits.map(({ file, id }) => `${file}#${id}`);
     if (steps.every((step) => played.has(step))) continue;
     for (const step of steps) played.add(step);
@@ -37,7 +39,7 @@ beforeAll(async () => {
         turns.set(`${turn.block.file.replace(/^.*\/|\.md$/g, '')}#${id}`, turn);
     }
   }
-  expect(turns.size).toBeGreaterThan(200);
+  expect(turns.size).toBeGreaterThan(isQuick ? 10 : 200);
 }, 300_000);
 
 /** Returns the steps that accept their output after one of the edits that `damage` makes. */
@@ -61,7 +63,7 @@ test('no sample accepts output about another node, release or moment', async () 
       return value && subjects.test(name) ? replaceWord(output, value, 'stranger') : [];
     });
   });
-  expect(gullible).toEqual(exceptions);
+  expect(gullible).toEqual(isQuick ? exceptions.filter((name) => turns.has(name)) : exceptions);
 });
 
 test('no sample accepts a check that has failed', async () => {

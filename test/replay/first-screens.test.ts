@@ -1,7 +1,11 @@
 // Replays every recorded incident through doctor's rules, without machines. `first-screens.txt` has the answers that
 // were accepted last. If a difference is an improvement, accept it with: npx vitest run test/replay --update
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { countScreens } from '../../runner/index.ts';
+import { sampleIfQuick } from '../support/sample.ts';
+import { isQuick } from '../support/scope.ts';
 import { incidents, type RecordedIncident, replayIncident } from './incidents.ts';
 
 type Replayed = Awaited<ReturnType<typeof replayIncident>>;
@@ -27,7 +31,7 @@ function describeAnswer({ recording }: RecordedIncident, { output }: Replayed): 
 test('the first screen of every incident is the accepted one', async () => {
   const lines: string[] = [];
   const verdicts: Replayed[] = [];
-  for (const incident of incidents) {
+  for (const incident of sampleIfQuick(incidents)) {
     const name = incident.file.replace(/^content\/_scenarios\/|\.md$/g, '');
     try {
       const replayed = await replayIncident(incident);
@@ -37,6 +41,14 @@ test('the first screen of every incident is the accepted one', async () => {
     } catch (error) {
       expect.soft(`${name}: ${(error as Error).message}`).toBe(`${name}: can be replayed`);
     }
+  }
+  if (isQuick) {
+    const accepted = readFileSync(join(import.meta.dirname, 'first-screens.txt'), 'utf8').split(
+      '\n',
+    );
+    expect(lines.length).toBeGreaterThan(0);
+    expect(lines.filter((line) => !accepted.includes(line))).toEqual([]);
+    return;
   }
   const { causes, causesShown, wrongFixes, falseAllClears } = countScreens(verdicts);
   const counts = [

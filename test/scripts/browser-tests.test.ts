@@ -1,4 +1,4 @@
-// `npm test` may say that all passed only if the browser's tests have run.
+// `npm run check` may say that all passed only if the browser's tests have run.
 import { expect, test } from 'vitest';
 import { countBrowserTests, type PlaywrightReport } from '../../scripts/test/browser-tests.ts';
 
@@ -13,7 +13,7 @@ function suiteWith(status: string): PlaywrightReport['suites'][number] {
 
 test('tests that passed are counted, and nothing failed', () => {
   const suites = [{ ...suiteWith('expected'), suites: [suiteWith('expected')] }];
-  expect(countBrowserTests(reportOf({ suites }), 0)).toEqual({
+  expect(countBrowserTests(reportOf({ suites }), 0)).toMatchObject({
     passed: 2,
     failed: 0,
     failures: [],

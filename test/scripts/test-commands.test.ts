@@ -2,13 +2,17 @@
 import { globSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { choose } from '../../scripts/test/choose.ts';
-import { addCounts, type Count, countFailure, isGreen } from '../../scripts/test/count.ts';
-import { matchesAny } from '../../scripts/test/files.ts';
+import {
+  addCounts,
+  type Count,
+  countFailure,
+  describeCount,
+  isGreen,
+} from '../../scripts/test/count.ts';
 import { parseOptions } from '../../scripts/test/options.ts';
 import type { Part } from '../../scripts/test/parts.ts';
-import { quickTests, slowUnitTests } from '../../scripts/test/quick.ts';
 import { runPart } from '../../scripts/test/run-part.ts';
-import { countVitest } from '../../scripts/test/vitest.ts';
+import { countResult, countVitest } from '../../scripts/test/vitest.ts';
 
 const testFiles = globSync('test/**/*.{test,e2e}.ts').sort();
 
@@ -27,20 +31,30 @@ test('the full run has each test file in one part, and every scenario', async ()
   );
 });
 
-test('`npm test` names only files that exist, and has tests of every part', async () => {
-  for (const pattern of [...quickTests, ...slowUnitTests])
-    expect(
-      testFiles.filter((file) => matchesAny(file, [pattern])),
-      pattern,
-    ).toHaveLength(pattern.split(',').length);
-  expect((await listChosen()).map((file) => file.split('/')[1])).toEqual(
+test('`npm test` has tests of every part, all of which `npm run check` has too', async () => {
+  const quick = await listChosen();
+  expect(quick.map((file) => file.split('/')[1])).toEqual(
     expect.arrayContaining(['cluster', 'content', 'deployments', 'lab', 'ops', 'runner', 'site']),
   );
+  expect(await listChosen('--check')).toEqual(expect.arrayContaining(quick));
 });
 
-test('`npm test` and `check --skip-quick` together run all of `check`, each thing once', async () => {
-  const both = [...(await listChosen()), ...(await listChosen('--check', '--skip-quick'))];
-  expect(both.sort()).toEqual(await listChosen('--check'));
+test('the output ends with the five slowest files, and then the figures', () => {
+  const counts = [3, 9, 1, 4, 20, 6].map((seconds) =>
+    countResult(
+      { name: `${seconds}.test.ts`, message: '', assertionResults: [], durationMs: seconds * 1000 },
+      false,
+    ),
+  );
+  expect(describeCount(addCounts(counts), [], false)).toBe(`
+The slowest files:
+   20.0 s  20.test.ts
+    9.0 s  9.test.ts
+    6.0 s  6.test.ts
+    4.0 s  4.test.ts
+    3.0 s  3.test.ts
+
+0 passed, 0 failed, 0 left out`);
 });
 
 const pass: Count = { passed: 1, failed: 0, failures: [] };
@@ -89,7 +103,7 @@ test('the seed is fixed unless a new one is asked for', () => {
   expect(parseOptions(['--full', '--seed', 'new']).seed).toBeGreaterThan(1);
 });
 
-test.for(['--part unit', '--skip-quick', '--full --part nope', '--full --shard 3/2', '--seed x'])(
+test.for(['--part unit', '--full --part nope', '--full --shard 3/2', '--seed x'])(
   '`%s` is refused',
   (args) => expect(() => parseOptions(args.split(' '))).toThrow(),
 );

@@ -12,11 +12,14 @@ export interface TracedRun {
   readonly trace: Trace;
 }
 
+let recordedRuns: readonly TracedRun[] | undefined;
+
 export function listRecordedRuns(): readonly TracedRun[] {
-  return globSync('src/assets/record/*.json', { cwd: project })
+  recordedRuns ??= globSync('src/assets/record/*.json', { cwd: project })
     .sort()
     .flatMap((path) => parseRecord(path, readFileSync(join(project, path), 'utf8')))
     .flatMap(({ trace, ...run }) => (trace ? { ...run, trace } : []));
+  return recordedRuns;
 }
 
 export function nameRun({ scenario, file }: Omit<TracedRun, 'trace'>): string {
