@@ -5,11 +5,13 @@ import type { Step } from '../model/runbook.ts';
 import { isChange } from '../model/step-class.ts';
 import { reportCheck } from './audited.ts';
 import type { RunState } from './run-state.ts';
+import type { RanStep } from './step-controller.ts';
+import { addWarnings } from './step-report.ts';
 import type { StepEnd } from './stop-rule.ts';
 import type { StepVisit } from './visit.ts';
 
 const nothingCompared =
-  'This undo is not proved: nothing was compared, because the fixture has no audit. See `runbook explain audit`';
+  'This undo is not proved: nothing was compared, because the fixture has no audit that could look. See `runbook explain audit`';
 
 function isAsked(proof: Proof, { proofs }: Plan, { kind }: PlannedPhase): boolean {
   return kind === 'steps' && proofs?.includes(proof) === true;
@@ -22,21 +24,25 @@ function isFirstTime({ proved }: RunState, ...key: readonly unknown[]): boolean 
   return true;
 }
 
-/** After a change that has passed. Resolves to the end of its undo, or to undefined if none is due. */
+/** After a change that has passed. Reports its undo, and resolves to the end of that, or to undefined if none is due. */
 export async function proveUndo(
   run: RunState,
-  { phase, step: { id, undo, decision } }: StepVisit,
+  visit: StepVisit,
   row: number | undefined,
-  execute: (undo: Step, warnings: readonly string[]) => Promise<StepEnd>,
+  execute: (undo: Step) => Promise<RanStep & StepEnd>,
 ): Promise<StepEnd | undefined> {
+  const { phase, step } = visit;
+  const { id, undo, decision } = step;
   // Such a row says that the change was refused, or undoes it itself.
   const { action, undoes } = decision?.rows[row ?? -1] ?? {};
   if (!isAsked('undo', run.plan, phase) || !undo || undo.isByHand || action === 'stop' || undoes)
     return undefined;
   if (!isFirstTime(run, 'undo', phase.file, id)) return undefined;
-  const end = await execute(undo, run.audit === undefined ? [nothingCompared] : []);
+  const end = await execute(undo);
   const start = performance.now();
   const remains = end.hasHeld ? await run.audit?.recordUndo() : undefined;
+  const doubts = end.hasHeld && remains === undefined ? [nothingCompared] : [];
+  run.finish(addWarnings(end.report, doubts), visit);
   if (remains === undefined) return end;
   const reason = `After its undo, not all is as it was before \`${id}\``;
   reportCheck(run, { id: `audit-${undo.id}`, phase: 'steps', start, reason }, remains);

@@ -85,6 +85,11 @@ export function reportExample(
   return { example: { output, values: maskValues(Object.fromEntries(used), values.masker) } };
 }
 
+export function addWarnings(report: StepReport, added: readonly string[]): StepReport {
+  if (added.length === 0) return report;
+  return { ...report, warnings: [...(report.warnings ?? []), ...added] };
+}
+
 export function reportReply(phase: PlannedPhase, step: Step, { row }: Reply): StepReport {
   const { reason: _, ...done } = reportNotRun(phase, step, 'skip', '');
   return { ...done, outcome: 'pass', answered: true, ...reportRow(step, row) };

@@ -3,7 +3,7 @@
 import { noteOutput } from '../judge/scenario/hand-over.ts';
 import { describeCaveat } from '../model/change.ts';
 import { mayChange, type PlannedPhase } from '../model/plan.ts';
-import { findFirstCommand, type StepReport } from '../model/report.ts';
+import { findFirstCommand } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
 import { classOf } from '../model/step-class.ts';
 import { usedNames } from '../model/used-names.ts';
@@ -20,6 +20,7 @@ import type { RunState } from './run-state.ts';
 import type { StepLimits } from './run-step.ts';
 import { withSettledRow } from './settled-row.ts';
 import { NoShell } from './shells/no-shell.ts';
+import { addWarnings } from './step-report.ts';
 import { type StepEnd, StopRule } from './stop-rule.ts';
 import type { StepVisit } from './visit.ts';
 import { walk } from './walk.ts';
@@ -179,11 +180,9 @@ async function take(
   if (report.rolledBack) return { ...end, isRolledBack: true };
   // A change that was refused has nothing to undo.
   if (!end.hasHeld || end.refusal !== undefined) return end;
-  const undone = await proveUndo(run, visit, end.row, async (undo, doubts) => {
-    const ran = await run.intervene(undefined, () => run.execute(phase, undo, session, limits));
-    run.finish(addWarnings(ran.report, ran.hasHeld ? doubts : []), visit);
-    return ran;
-  });
+  const undone = await proveUndo(run, visit, end.row, (undo) =>
+    run.intervene(undefined, () => run.execute(phase, undo, session, limits)),
+  );
   if (undone?.hasHeld === false) return undone;
   if (undone !== undefined) {
     run.tracer?.noteProvedUndo();
@@ -191,11 +190,6 @@ async function take(
   }
   run.isAbandoned = shouldInterrupt(run, visit);
   return end;
-}
-
-function addWarnings(report: StepReport, added: readonly string[]): StepReport {
-  if (added.length === 0) return report;
-  return { ...report, warnings: [...(report.warnings ?? []), ...added] };
 }
 
 /** The reason why the step must not run, if it lacks a variable. */

@@ -3,6 +3,9 @@
 /** A program that ends within this many milliseconds needs no word about the wait. */
 const patienceMs = 1000;
 
+/** A launcher such as npm passes on the signal that the terminal has already sent. No person types twice in this many milliseconds. */
+const echoMs = 100;
+
 export const waitingNote = 'Waiting for the step to end. Press Ctrl-C again to kill it';
 
 /** The reason of an abort that a person has asked for. Any other reason ends a step within seconds. */
@@ -10,6 +13,7 @@ export class CtrlC {
   readonly #onWait: () => void;
   readonly #repeated = Promise.withResolvers<void>();
   #waiting = 0;
+  #waitingSince = 0;
   #isRepeated = false;
   #hasTold = false;
 
@@ -22,14 +26,16 @@ export class CtrlC {
   async waitFor(end: Promise<unknown>): Promise<void> {
     const timer = setTimeout(() => this.#tell(), patienceMs);
     this.#waiting += 1;
+    this.#waitingSince = performance.now();
     await Promise.race([end, this.#repeated.promise]);
     this.#waiting -= 1;
     clearTimeout(timer);
   }
 
-  /** Takes another Ctrl-C, and returns whether it has ended a wait. */
+  /** Takes another Ctrl-C, and returns whether it was meant for a program that is still ending. */
   repeat(): boolean {
     const endsWait = this.#waiting > 0 && !this.#isRepeated;
+    if (endsWait && performance.now() - this.#waitingSince < echoMs) return true;
     this.#isRepeated = true;
     this.#repeated.resolve();
     return endsWait;

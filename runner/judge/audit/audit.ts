@@ -111,11 +111,13 @@ export class Audit {
     return changes;
   }
 
-  /** After the undo of the latest change. Returns what is not as it was before that change. */
-  async recordUndo(): Promise<readonly AuditedChange[]> {
+  /** After the undo of the latest change. Returns what is not as it was before that change, or undefined if it has seen nothing. */
+  async recordUndo(): Promise<readonly AuditedChange[] | undefined> {
     const [before, changed] = [this.#previous, this.#latest];
     const after = await this.record();
     const unseen = [before, after].flatMap((record) => this.#kept.get(record) ?? []);
+    const isBlind = Object.keys(this.#outputs).every((object) => unseen.includes(object));
+    if (isBlind && !this.seesHosts && this.problem === undefined) return undefined;
     const remains = this.#compare(before, after).filter(({ object }) => !unseen.includes(object));
     return listNotUndone(remains, changed, this.#isOwn).map((each) => describeChange(each));
   }

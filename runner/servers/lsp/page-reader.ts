@@ -1,12 +1,15 @@
 // Reads a page as the editor holds it, with the settings of its repository.
 
+import { resolve } from 'node:path';
 import { isHostTrouble } from '../../errors.ts';
 import { jqProblem } from '../../judge/jq/jq.ts';
 import type { Diagnostic } from '../../model/diagnostic.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
 import { type CheckOptions, checkRunbook } from '../../page/check/check-runbook.ts';
 import { parseRunbook } from '../../page/parse/parse-runbook.ts';
+import { withIncludedFiles } from '../../page/parse/sql-facts.ts';
 import type { RunbookConfig } from '../../project/config/runbook-config.ts';
+import { openSqlFiles } from '../../project/pages/sql-files.ts';
 import type { ConfigState, CurrentConfig } from './config-state.ts';
 
 export interface ReadPage {
@@ -18,11 +21,13 @@ export interface ReadPage {
 
 export class PageReader {
   readonly #config: ConfigState;
+  readonly #root: string;
   #last:
     | { readonly key: string; readonly settings: CurrentConfig; readonly page: ReadPage }
     | undefined;
 
-  constructor(config: ConfigState) {
+  constructor(config: ConfigState, root: string) {
+    this.#root = root;
     this.#config = config;
   }
 
@@ -33,7 +38,9 @@ export class PageReader {
     if (this.#last?.key === key && this.#last.settings === settings) return this.#last.page;
     const { config, problem } = settings;
     const obstacles = problem === undefined ? [] : [problem];
-    const { runbook, diagnostics } = parse(path, text, obstacles);
+    const { runbook: parsed, diagnostics } = parse(path, text, obstacles);
+    const readSql = openSqlFiles(resolve(this.#root, path), this.#root, config.folder);
+    const runbook = withIncludedFiles(parsed, readSql);
     // With the defaults, rules that the config turns off would be reported.
     const found = problem === undefined ? checkRunbook(runbook, text, optionsOf(config)) : [];
     const page = { runbook, diagnostics: [...diagnostics, ...found], obstacles };

@@ -40,7 +40,7 @@ export function lspCommand(io: Io): Promise<number> {
   const documents = new TextDocuments(TextDocument);
   let root = io.cwd;
   let config = new ConfigState(root);
-  let pages = new PageReader(config);
+  let pages = new PageReader(config, root);
   let verdicts = new LastVerdicts(root);
   const optional = new OptionalChecks(io.env, (message) =>
     connection.sendNotification('window/showMessage', { type: MessageType.Info, message }),
@@ -49,7 +49,7 @@ export function lspCommand(io: Io): Promise<number> {
     const folder = workspaceFolders?.[0]?.uri ?? rootUri;
     if (folder) root = fileURLToPath(folder);
     config = new ConfigState(root);
-    pages = new PageReader(config);
+    pages = new PageReader(config, root);
     config.watch(() => {
       for (const document of documents.all()) void show({ document });
     });

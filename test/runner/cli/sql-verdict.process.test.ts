@@ -122,6 +122,16 @@ describe('an SQL change', needsPostgresql, () => {
     expect(await listStates()).toBe(untouched);
   });
 
+  test('that a row has rolled back is judged so from its record too', async () => {
+    const rows = table('Undo, then continue with [the end](#the-end)');
+    const end = `### The end\n\n${block('sql risk=read-only', 'SELECT 1;')}`;
+    const { runbook } = await open(cancel() + rows + undo + end);
+    const ran = await runbook('run');
+    expect([ran.exitCode, ran.output]).toEqual([0, expect.stringMatching(rolledBack)]);
+    expect(await runbook('judge')).toMatchObject({ exitCode: 0 });
+    expect(await listStates()).toBe(untouched);
+  });
+
   test('that has failed with an error has nothing to undo', async () => {
     const { runbook, guide } = await open(cancel('id = 1', ' SELECT 1 / 0;') + undo);
     expect((await runbook('run --target here')).output).toMatch(rolledBack);

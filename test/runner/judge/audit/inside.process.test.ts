@@ -136,9 +136,12 @@ test('the proof of an undo compares the output too', async () => {
   expect(await run({ steps: steps('true'), options })).toMatchObject({ outcome: 'fail' });
 });
 
-test('an undo is not called proved if the fixture has nothing to compare', async () => {
-  const steps = change('echo admin >> roles', 'changes=output:roles') + block('bash undo', 'true');
-  const { screen } = await run({ steps, audit: '', options: ['--prove', 'undo'] });
+test.for([
+  ['has no audit', { audit: '' }],
+  ['cannot look', { cause: stop }],
+] as const)('an undo is not called proved if the fixture %s', async ([, fixture]) => {
+  const steps = change('touch made') + block('bash undo', 'true');
+  const { screen } = await run({ steps, ...fixture, options: ['--prove', 'undo'] });
   expect(screen).toContain('This undo is not proved: nothing was compared');
 });
 
