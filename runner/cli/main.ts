@@ -18,6 +18,7 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
     }
     if (ctrlC.repeat()) return;
     // With no step left to kill, skip the teardown, but still end all child processes.
+    process.stderr.write('\nEnded at once. Teardown has not run to its end, if there is one.\n');
     import('./end-own-runs.ts').then(
       ({ endOwnRuns }) => {
         endOwnRuns();

@@ -4,7 +4,7 @@ import type { LiveEnd, LiveRun } from '../incident/live/live-run.ts';
 import type { Masker } from '../mask/masker.ts';
 import type { RunbookReport } from '../model/report.ts';
 import type { AfterStepHook } from '../run/after-step.ts';
-import type { RunbookContext, StepGate } from '../run/context.ts';
+import type { RunbookContext, StepVeto } from '../run/context.ts';
 import type { GateVisit } from '../run/gate-visit.ts';
 import type { Substitute } from '../run/run-plan.ts';
 import type { StepController } from '../run/step-controller.ts';
@@ -19,7 +19,7 @@ export interface Nobody
   extends Pick<RunbookContext, 'keepGoing' | 'keepsOutput' | 'aroundPhase' | 'deferTeardown'> {
   readonly kind: 'nobody';
   /** Asked before each step of a page. Without it, no step runs that the target's policy wants confirmed. */
-  readonly gate?: StepGate | undefined;
+  readonly gate?: StepVeto | undefined;
   /** Called after each step. If it lets a failed step pass, the record still gets the failure. */
   readonly settle?: AfterStepHook | undefined;
   /** How often a run that does not pass is tried again. Default 0. */
@@ -32,7 +32,7 @@ export interface Diagnosis {
   /** Called before each step, also before the one that ends the run. */
   readonly notice?: (visit: GateVisit) => Promise<void>;
   /** Asked before each read-only step, and may end the run there too. */
-  readonly gate?: StepGate;
+  readonly gate?: StepVeto;
   readonly settle?: AfterStepHook;
   /** The run adds its secrets to this masker. Default: one of its own. */
   readonly masker?: Masker;

@@ -1,19 +1,18 @@
 // Runs a plan with its lock and its journal, and says at the end what it has left behind.
 
 import { isHostTrouble, isUserError } from '../errors.ts';
-import type { EarlyEnd } from '../incident/live/journal/recorder.ts';
 import type { LiveRequest } from '../incident/live/live-request.ts';
 import { type LiveEnd, LiveRun } from '../incident/live/live-run.ts';
 import type { Plan } from '../model/plan.ts';
-import type { RunbookReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
 import { safeLine } from '../results/report/safe-lines.ts';
 import type { RunbookContext, RunbookResult } from '../run/context.ts';
-import { isBad } from '../run/outcome.ts';
 import { runPlan } from '../run/run-plan.ts';
 import { reportPlanNotRun } from '../run/run-with-retries.ts';
+import { concludeLiveRun } from './conclude.ts';
 import type { Operator } from './lead.ts';
-import { findRefusal, lookAhead } from './policy.ts';
+import { findRefusal } from './policy.ts';
+import { admitUnattended } from './unattended.ts';
 
 /** Throws a `UserError` if a colleague has the page. */
 export async function runAttended(
@@ -64,15 +63,19 @@ export async function runUnattendedLive(
     const result = await runPlan(plan, {
       ...context,
       masker: variables.masker,
-      gate: lookAhead(context.gate),
+      admit: (turn) => admitUnattended(turn, live, { confirm: context.gate, io }),
       recorder,
       onHalt: recorder.halt,
+      onBind: live.briefer.bind,
       emit(event) {
         if (event.kind === 'step-revised') recorder.revise(event.report);
         context.emit(event);
       },
     });
-    end = describeEnd(result.report, recorder.early, context.signal);
+    end = concludeLiveRun(result.report, {
+      early: recorder.early,
+      isInterrupted: context.signal.aborted,
+    });
     return result;
   } finally {
     const lines = await live.end(end);
@@ -91,20 +94,4 @@ function reportRefusal(
   };
   const report = reportPlanNotRun(plan, 'error', reason, emitOthers, 'The run has not begun', step);
   return { report, bash: '' };
-}
-
-function describeEnd(
-  { steps, handOver, outcome }: RunbookReport,
-  early: EarlyEnd | undefined,
-  signal: AbortSignal,
-): LiveEnd {
-  const step = steps.find(isBad)?.id;
-  if (signal.aborted) return { how: 'interrupted', step };
-  if (early !== undefined) return { how: 'completed', early };
-  // A person can go on at a step that is done by hand, or that needs their consent.
-  if (handOver !== undefined) {
-    const { step: at, reason } = handOver;
-    return { how: 'quit', step: at, early: { kind: 'escalation', step: at, reason } };
-  }
-  return isBad({ outcome }) ? { how: 'failed', step } : { how: 'completed' };
 }

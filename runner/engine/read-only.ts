@@ -2,7 +2,7 @@
 import { isTeardown, type Plan } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
 import { classOf, describeClass } from '../model/step-class.ts';
-import type { RunbookContext, RunbookResult, StepGate } from '../run/context.ts';
+import type { RunbookContext, RunbookResult, StepVeto } from '../run/context.ts';
 import { runPlan } from '../run/run-plan.ts';
 import type { Diagnosis } from './lead.ts';
 
@@ -16,7 +16,7 @@ export function runReadOnly(
   { notice, gate: ask, settle, masker }: Diagnosis,
   context: RunbookContext,
 ): Promise<RunbookResult> {
-  const gate: StepGate = async (visit) => {
+  const gate: StepVeto = async (visit) => {
     const { step } = visit;
     await notice?.(visit);
     if (!isReadOnly(step)) return `Step \`${step.id}\` is ${describeClass(step)}, not read-only`;

@@ -1,11 +1,10 @@
 // Judges the answer to a question. Unlike a command's output, it must be a whole choice: `no errors` is not `errors`.
 import { oneOf } from '../model/one-of.ts';
 import type { Parameter } from '../model/parameter.ts';
-import { wantedInstead } from '../model/parameter-value.ts';
 import { type Choice, listChoices, nameAnswer, type Reply } from '../model/question.ts';
 import type { Step } from '../model/runbook.ts';
 import { matchLine } from './matchers/match-line.ts';
-import { rejectValue } from './matchers/placeholder.ts';
+import { describeUnfit, validateValue } from './validate-value.ts';
 
 type Values = Readonly<Record<string, string>>;
 
@@ -21,10 +20,9 @@ export function refuseField(
   value: string,
   { variables, parameters }: Asking,
 ): string | undefined {
-  const declared = parameters.filter(({ name }) => name === field.capture);
-  const [wanted] = [field, ...declared].flatMap((each) => wantedInstead(each, value) ?? []);
-  if (wanted !== undefined) return `Unexpected value of \`${field.capture}\`, expected ${wanted}`;
-  return rejectValue(field, value, variables);
+  const parameter = parameters.find(({ name }) => name === field.capture);
+  const wanted = validateValue(value, { parameter, placeholders: [field], variables });
+  return wanted && describeUnfit(field.capture, wanted);
 }
 
 /** Returns the reply, or the reason why the values do not suit the choice. */

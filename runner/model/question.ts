@@ -24,6 +24,11 @@ export function isQuestion({ isByHand, decision, captures }: Step): boolean {
   return isByHand === true && (decision !== undefined || captures.length > 0);
 }
 
+/** A value that was given beforehand does not say for which element it is, so it answers no question that is repeated. */
+export function isAskedForEach(rounds: Readonly<Record<string, { readonly of: number }>>): boolean {
+  return Object.values(rounds).some(({ of }) => of > 1);
+}
+
 /** The row `still the same` is no choice, because the run takes it by itself. */
 export function listChoices({ decision, expectations }: Step): readonly Choice[] {
   if (decision === undefined) {

@@ -6,6 +6,7 @@ import { usedNames } from '../model/used-names.ts';
 import type { Session } from '../shell/session.ts';
 import { describeUnanswered, findReply } from './answers.ts';
 import { judgeRequest, readInstruction, readPhrases } from './asked-by-hand.ts';
+import { recordReply } from './recorded.ts';
 import type { RunState } from './run-state.ts';
 import { withSettledRow } from './settled-row.ts';
 import { NoShell } from './shells/no-shell.ts';
@@ -37,7 +38,7 @@ export async function takeByHand(
     return stopped;
   }
   // No answer makes a person's change. In a test, the stand-in does.
-  if (reply !== undefined && !isChange(step)) return takeReply(run, visit, page, reply);
+  if (reply !== undefined && !isChange(step)) return await takeReply(run, visit, page, reply);
   const isAnswered = reply !== undefined || !isQuestion(step);
   if (run.plan.scenario?.standIn.length && !run.hasStoodIn && isAnswered)
     return await standIn(run, visit, page, means, reply);
@@ -49,13 +50,20 @@ export async function takeByHand(
   return stopped;
 }
 
-function takeReply(run: RunState, visit: StepVisit, page: Shell, reply: Reply): StepEnd & Reply {
+async function takeReply(
+  run: RunState,
+  visit: StepVisit,
+  page: Shell,
+  reply: Reply,
+): Promise<StepEnd & Reply> {
   const { phase, step } = visit;
   run.values.take(phase, reply.captured);
   if (!(page instanceof NoShell)) page.export(reply.captured);
   run.tracer?.noteReply(phase.file, step, reply);
   const answered = { ...reply, report: reportReply(phase, step, reply), isShellLost: false };
-  const { report, row } = withSettledRow(visit, answered);
+  const settled = withSettledRow(visit, answered);
+  await recordReply(run, visit, page, settled);
+  const { report, row } = settled;
   run.finish(report, visit);
   return { ...held, row, captured: reply.captured };
 }
@@ -94,7 +102,7 @@ async function standIn(
     means.runUnattended(run, own, shells.scenario),
   );
   await run.audit?.record();
-  if (hasPassed && reply !== undefined) return takeReply(run, visit, page, reply);
+  if (hasPassed && reply !== undefined) return await takeReply(run, visit, page, reply);
   const { reason: _, ...done } = run.notRun(phase, step, 'skip', '');
   const skipped = run.notRun(phase, step, 'skip', 'The stand-in of the scenario did not pass');
   run.finish(hasPassed ? { ...done, outcome: 'pass', byHand: true } : skipped, visit);

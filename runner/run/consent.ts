@@ -1,4 +1,4 @@
-// The one rule for whether a step may run where its plan would run it. A test may do anything, a target has a policy,
+// What the policy decides about a step where its plan would run it. A test may do anything, a target has a policy,
 // and the caller's own shell takes changes only with `local: true`. Commands ask beforehand, so that they can refuse a
 // whole page or ask a person, and `RunState` asks again before it executes any step.
 

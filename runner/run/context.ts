@@ -13,12 +13,12 @@ import type { Bindings, WalkState } from '../plan/walk/state.ts';
 import type { RunFolder } from '../shell/run-folder.ts';
 import type { AfterStepHook } from './after-step.ts';
 import type { Alone, GateVisit } from './gate-visit.ts';
-import type { Recorder, StepController } from './step-controller.ts';
+import type { ReachedStep, Recorder, StepController } from './step-controller.ts';
 import type { HeldBack } from './stop-rule.ts';
 import type { RunValues } from './values/values.ts';
 
 /** Resolves to the reason why a step of the page may not run unasked, if there is one. */
-export type StepGate = (visit: GateVisit) => Promise<string | undefined>;
+export type StepVeto = (visit: GateVisit) => Promise<string | undefined>;
 
 /** Must call `run`, which resolves to whether all steps have passed so far. */
 export type PhaseHook = (phase: PlannedPhase, run: () => Promise<boolean>) => Promise<void>;
@@ -65,7 +65,7 @@ export interface RunbookContext {
   readonly recorder?: Recorder | undefined;
   /** Called when a decision or a loop ends the page's steps. Its reason is not masked. */
   readonly onHalt?: (halt: Halt) => void;
-  /** Called when a loop, a linked page or an undo of a led run sets or removes variables. */
+  /** Called when a loop, a linked page or an undo of a live run sets or removes variables. */
   readonly onBind?: (bindings: Bindings) => void;
   /** Where the page's steps begin, and with which variables. Default: at the top. */
   readonly resume?: Resumption | undefined;
@@ -78,7 +78,9 @@ export interface RunbookContext {
   /** Reports of tests get a trace for the record, with or without the output of the steps. Default: they get none. */
   readonly tracing?: 'output' | 'digests' | undefined;
   /** Asked before each of the page's steps in a run without `lead`. Without either, no step runs that needs a confirmation. */
-  readonly gate?: StepGate | undefined;
+  readonly gate?: StepVeto | undefined;
+  /** In a live run without `lead`, it is asked in place of `gate`, and asks that in turn. */
+  readonly admit?: ((turn: ReachedStep & GateVisit) => Promise<string | undefined>) | undefined;
   /** For the gate's questions, where several runs share a terminal. Default: none. */
   readonly alone?: Alone | undefined;
   /** Wraps each phase that is not skipped. Default: none. */

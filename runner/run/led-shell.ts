@@ -22,6 +22,7 @@ import { NoShell } from './shells/no-shell.ts';
 import type {
   InspectOptions,
   RanStep,
+  ShellAccess,
   ShellClients,
   ShellLoss,
   ShellView,
@@ -73,6 +74,12 @@ export class LedShell {
     this.#keptLoss = options.keepsLoss === true ? loss : undefined;
     if (probes === true) await this.#of.checkJobs();
     await this.#set(variables, directory);
+    return { ...(await this.look()), ...(loss !== undefined && { loss }) };
+  };
+
+  /** Only looks at the shell, and replaces none that has ended. */
+  readonly look = async ({ probes }: Pick<InspectOptions, 'probes'> = {}): Promise<ShellView> => {
+    if (probes === true) await this.#read();
     this.#isInspected = true;
     const own = this.#own();
     return {
@@ -81,14 +88,18 @@ export class LedShell {
       directory: this.#known?.last.directory,
       isCurrent: this.#isCurrent,
       own,
-      ...(loss !== undefined && { loss }),
     };
   };
 
-  /** Asks the shell for its state, after something else than a step has changed it. */
-  async refresh(): Promise<void> {
-    await this.#read();
-    this.#isInspected = true;
+  /** Whether somebody has looked at the shell since its last step. */
+  get isInspected(): boolean {
+    return this.#isInspected;
+  }
+
+  get access(): ShellAccess {
+    const { inspect, read, listExported, isOwn, listIndirect, clients } = this;
+    const { masker } = this.#of.values;
+    return { inspect, read, listExported, isOwn, listIndirect, clients, masker };
   }
 
   readonly read = async (names: readonly string[]): Promise<Bindings> => {

@@ -6,20 +6,18 @@ import type { StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
 import { listLostNames } from '../plan/walk/lost-values.ts';
 import type { WalkEvent } from '../plan/walk/machine.ts';
+import { listCaptures } from '../plan/walk/program.ts';
 import type { Bindings } from '../plan/walk/state.ts';
 import { listStaleNames, reliesOnLoad } from './lost-load.ts';
 import type { RunState } from './run-state.ts';
 import { withSettledRow } from './settled-row.ts';
-import type { RanStep, RunStepOptions, StepController, StepTurn } from './step-controller.ts';
+import type { RanStep, RunStepOptions, ShellAccess, StepController } from './step-controller.ts';
 import { reportReply } from './step-report.ts';
 import type { StepVisit } from './visit.ts';
 import { walk } from './walk.ts';
 
-interface LedSteps
-  extends Pick<
-    StepTurn,
-    'inspect' | 'masker' | 'read' | 'listExported' | 'isOwn' | 'listIndirect' | 'clients'
-  > {
+interface LedSteps {
+  readonly access: ShellAccess;
   readonly bind: (bindings: Bindings) => Promise<void>;
   readonly run: (visit: StepVisit, options: RunStepOptions) => Promise<RanStep>;
   /** Returns the report of a step that does not run. */
@@ -33,14 +31,17 @@ export async function runControlled(
   lead: StepController,
   steps: LedSteps,
 ): Promise<void> {
+  const { access } = steps;
   let stopReason: string | undefined;
   const visit = async (visited: StepVisit): Promise<WalkEvent> => {
     const skip = (reason: string): StepReport => steps.skip(visited.phase, visited.step, reason);
     let ran: RanStep | undefined;
     let before: Bindings = {};
     let isRolledBack: boolean | undefined;
+    let replaced: Bindings | undefined;
     const run = async (options: RunStepOptions = {}): Promise<RanStep> => {
-      before = await steps.read(visited.undoNames);
+      before = await access.read(visited.undoNames);
+      replaced ??= await access.read(listCaptures(visited.step));
       const taken = isQuestion(visited.step)
         ? await answer(visited, options, steps)
         : (notExecuted(visited.step, skip) ?? (await steps.run(visited, options)));
@@ -52,18 +53,7 @@ export async function runControlled(
     if (phase.kind === 'steps') stopReason ??= state.ending?.skipReason;
     const decision =
       stopReason === undefined
-        ? await lead({
-            ...visited,
-            inspect: steps.inspect,
-            masker: steps.masker,
-            read: steps.read,
-            listExported: steps.listExported,
-            isOwn: steps.isOwn,
-            isRolledBack: () => isRolledBack === true,
-            listIndirect: steps.listIndirect,
-            clients: steps.clients,
-            run,
-          })
+        ? await lead({ ...visited, ...access, isRolledBack: () => isRolledBack === true, run })
         : undefined;
     if (decision?.kind === 'go-back') return { kind: 'seek', to: decision.to };
     if (decision?.kind === 'stop') stopReason = decision.reason;
@@ -71,13 +61,13 @@ export async function runControlled(
     const chosen = decision?.kind === 'go-on' ? decision : undefined;
     if (chosen?.request !== 'retry') state.finish(ran?.report ?? skip(reason), visited);
     const outcome = ran?.report.outcome ?? 'skip';
-    const after = await steps.read(visited.undoNames);
+    const after = await access.read(visited.undoNames);
     const failedTry = ran && outcome !== 'pass' && { before, after, isShellLost: ran.isShellLost };
-    const indirect = steps.listIndirect(visited.step, visited.undoNames);
+    const indirect = access.listIndirect(visited.step, visited.undoNames);
     const lostNames = failedTry ? listLostNames(visited.step, { ...failedTry, indirect }) : [];
     const isUnloaded = ran?.isShellLost === true && reliesOnLoad(visited.step);
     const staleNames = isUnloaded
-      ? listStaleNames(visited.step, { ...after, ...(await steps.read(steps.listExported())) })
+      ? listStaleNames(visited.step, { ...after, ...(await access.read(access.listExported())) })
       : [];
     return {
       kind: 'result',
@@ -86,6 +76,7 @@ export async function runControlled(
       offersUndo: true,
       row: chosen && (chosen.row ?? ran?.row),
       captured: { ...ran?.captured, ...chosen?.captured },
+      replaced: replaced ?? {},
       noAnswer: ran?.noAnswer,
       refusal: ran?.refusal,
       isRolledBack,
@@ -96,7 +87,7 @@ export async function runControlled(
   };
   await walk(state, phase, {
     visit,
-    read: steps.read,
+    read: access.read,
     async bind(bindings) {
       await steps.bind(bindings);
       // After the lead has stopped, its record must keep the values of the step where it did.
@@ -108,7 +99,7 @@ export async function runControlled(
 async function answer(
   { phase, step }: StepVisit,
   { reply }: RunStepOptions,
-  { inspect }: LedSteps,
+  { access: { inspect } }: LedSteps,
 ): Promise<RanStep> {
   if (reply === undefined) throw new Error(`The question \`${step.id}\` has got no answer`);
   await inspect({ variables: reply.captured, keepsLoss: true });

@@ -5,15 +5,38 @@ import type { StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
 import { createWalkState } from '../plan/walk/state.ts';
 import type { Session } from '../shell/session.ts';
+import type { GateVisit } from './gate-visit.ts';
 import { LedShell } from './led-shell.ts';
 import type { RunState } from './run-state.ts';
 import type { StepLimits } from './run-step.ts';
 import type { NoShell } from './shells/no-shell.ts';
+import type { RanStep } from './step-controller.ts';
 import type { StepVisit } from './visit.ts';
 import { createProgram } from './walk.ts';
 
 /** A journal says what each step has changed in its shell. */
 const watched = new WeakMap<Session | NoShell, LedShell>();
+
+async function watch(run: RunState, { phase }: StepVisit, session: Session | NoShell) {
+  const { sessions, values } = run;
+  const parts = { phase, sessions, values, checkJobs: () => run.checkJobs() };
+  const shell = watched.get(session) ?? (await LedShell.watch(parts, session));
+  watched.set(session, shell);
+  // Nobody could be told about a new shell, so one that has ended is not replaced.
+  return { shell, access: { ...shell.access, inspect: shell.look } };
+}
+
+/** Resolves to the reason why the step must be left to a person, if there is one. */
+export async function findVeto(
+  run: RunState,
+  visit: GateVisit,
+  session: Session | NoShell,
+): Promise<string | undefined> {
+  const { admit, gate } = run.context;
+  if (admit === undefined) return await gate?.(visit);
+  const { access } = await watch(run, visit, session);
+  return await admit({ ...access, ...visit });
+}
 
 export async function executeRecorded(
   run: RunState,
@@ -23,16 +46,27 @@ export async function executeRecorded(
 ): ReturnType<RunState['execute']> {
   const { recorder, keepsOutput } = run.context;
   if (recorder === undefined) return await run.executeVisit(visit, session, limits);
-  const { sessions, values } = run;
-  const parts = { phase: visit.phase, sessions, values, checkJobs: () => run.checkJobs() };
-  const shell = watched.get(session) ?? (await LedShell.watch(parts, session));
-  watched.set(session, shell);
-  await shell.refresh();
+  const { shell, access } = await watch(run, visit, session);
+  await shell.look({ probes: !shell.isInspected });
   const execute = () => run.executeVisit(visit, session, { ...limits, keepsOutput: true });
-  const { read, listExported, isOwn, listIndirect, clients } = shell;
-  const turn = { ...visit, read, listExported, isOwn, listIndirect, clients };
-  const ran = await recorder.run(turn, () => shell.run(visit.step, {}, execute));
+  const ran = await recorder.run({ ...visit, ...access }, () => shell.run(visit.step, {}, execute));
   return keepsOutput ? ran : { ...ran, report: omitOutput(visit.step, ran.report) };
+}
+
+/** Writes the answer to a question into the journal, if the run has one. */
+export async function recordReply(
+  run: RunState,
+  visit: StepVisit,
+  session: Session | NoShell,
+  answered: RanStep,
+): Promise<void> {
+  const { recorder } = run.context;
+  if (recorder === undefined) return;
+  const { shell, access } = await watch(run, visit, session);
+  await shell.look({ probes: true });
+  await recorder.run({ ...visit, ...access }, () =>
+    shell.run(visit.step, {}, async () => answered),
+  );
 }
 
 /** The output of a step that has passed is only for the journal, unless a table has decided by it. */

@@ -317,13 +317,7 @@ class RunbookRun {
     await runControlled(state, phase, guarded, {
       run,
       skip,
-      inspect: shell.inspect,
-      masker: values.masker,
-      read: shell.read,
-      listExported: shell.listExported,
-      isOwn: shell.isOwn,
-      listIndirect: shell.listIndirect,
-      clients: shell.clients,
+      access: shell.access,
       bind: shell.bind,
     });
     await shell.close();

@@ -138,7 +138,7 @@ export class RunState {
       const report = this.notRun(phase, step, 'error', session.reason);
       return { report, captured: {}, isShellLost: true, hasHeld: false, goesOn: false };
     }
-    const isAttended = this.context.gate !== undefined || this.context.lead !== undefined;
+    const isAttended = (this.context.gate ?? this.context.lead) !== undefined;
     const objection = findObjection(step, this.plan, isAttended);
     if (objection !== undefined) {
       const report = this.notRun(phase, step, 'error', objection);

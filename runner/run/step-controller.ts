@@ -8,7 +8,6 @@ import type { ShellParts } from '../model/shell-parts.ts';
 import type { Destination } from '../plan/walk/seek.ts';
 import type { Bindings } from '../plan/walk/state.ts';
 import type { ClientSettings } from '../shell/client-settings.ts';
-import type { GateVisit } from './gate-visit.ts';
 import type { StepVisit } from './visit.ts';
 
 export interface RunStepOptions {
@@ -126,8 +125,14 @@ export type StepDecision =
 
 export type StepController = (turn: StepTurn) => Promise<StepDecision>;
 
-export type RecordedTurn = StepVisit &
-  Pick<StepTurn, 'read' | 'listExported' | 'isOwn' | 'listIndirect' | 'clients'>;
+/** What a live run may do with the shell of its current step. */
+export type ShellAccess = Pick<
+  StepTurn,
+  'inspect' | 'read' | 'listExported' | 'isOwn' | 'listIndirect' | 'clients' | 'masker'
+>;
+
+/** The step that a live run has come to, whoever gives its orders. */
+export type ReachedStep = StepVisit & ShellAccess;
 
 /** Why and how a run goes on after a step that has not run, or has not passed. */
 export interface Passing extends Omit<Extract<StepDecision, { kind: 'go-on' }>, 'kind'> {
@@ -137,10 +142,8 @@ export interface Passing extends Omit<Extract<StepDecision, { kind: 'go-on' }>, 
 /** Writes down what happens at each step of a live run. */
 export interface Recorder {
   readonly run: <Ran extends RanStep>(
-    turn: RecordedTurn,
+    turn: ReachedStep,
     execute: () => Promise<Ran>,
   ) => Promise<Ran>;
-  /** Resolves to the reason why a run that nobody leads must leave the step to a person, if there is one. */
-  readonly findObjection: (visit: GateVisit) => Promise<string | undefined>;
   readonly pass: (visit: StepVisit, passing: Passing) => void;
 }

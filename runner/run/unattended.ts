@@ -8,6 +8,7 @@ import type { Step } from '../model/runbook.ts';
 import { classOf } from '../model/step-class.ts';
 import { usedNames } from '../model/used-names.ts';
 import type { StepResult } from '../plan/walk/machine.ts';
+import { listCaptures } from '../plan/walk/program.ts';
 import type { Bindings } from '../plan/walk/state.ts';
 import { bindText, readBindings } from '../shell/bindings.ts';
 import type { Session } from '../shell/session.ts';
@@ -15,7 +16,7 @@ import { readInstruction } from './asked-by-hand.ts';
 import { auditStep } from './audited.ts';
 import { takeByHand } from './by-hand.ts';
 import { proveUndo, shouldInterrupt } from './proofs.ts';
-import { executeRecorded } from './recorded.ts';
+import { executeRecorded, findVeto } from './recorded.ts';
 import type { RunState } from './run-state.ts';
 import type { StepLimits } from './run-step.ts';
 import { withSettledRow } from './settled-row.ts';
@@ -60,6 +61,10 @@ export async function runUnattended(
       run.finish(run.notRun(visited.phase, step, 'skip', reason), visited);
       return { kind: 'result', outcome: 'skip', request: 'stop' };
     }
+    const known = run.values.of(visited.phase);
+    const replaced = Object.fromEntries(
+      listCaptures(step).map((name) => [name, known[name] ?? null]),
+    );
     const taken = await take(run, visited, { session, read, limit });
     const { row, captured, noAnswer, refusal, isRolledBack, ...end } = taken;
     rule.note(step, end);
@@ -75,6 +80,7 @@ export async function runUnattended(
       request,
       row,
       captured,
+      replaced,
       noAnswer,
       refusal,
       isRolledBack,
@@ -87,6 +93,7 @@ export async function runUnattended(
     async bind(bindings) {
       run.values.bind(phase, bindings);
       if (!(session instanceof NoShell)) session.prepend(bindText(bindings));
+      if (isPage) run.context.onBind?.(bindings);
     },
   });
   run.heldBack ??= rule.heldBack;
@@ -142,7 +149,7 @@ async function take(
   }
   const replaced = await findReplaced(run, visit, shell);
   const askedAt = performance.now();
-  const { gate, recorder, alone } = run.context;
+  const { alone } = run.context;
   const asked = {
     ...visit,
     plan: run.plan,
@@ -152,10 +159,7 @@ async function take(
     masker,
     alone,
   };
-  const refusal =
-    phase.kind === 'steps'
-      ? ((await gate?.(asked)) ?? (await recorder?.findObjection(asked)))
-      : undefined;
+  const refusal = phase.kind === 'steps' ? await findVeto(run, asked, session) : undefined;
   if (limit) limit.endsAt += performance.now() - askedAt;
   if (step.isByHand) return await takeByHand(run, visit, session, { read, runUnattended });
   if (refusal !== undefined) {

@@ -7,7 +7,7 @@ import type { Step } from '../../model/runbook.ts';
 import { isJudgedBeforeCommit } from '../../model/transaction.ts';
 import { hasOwnTrouble } from '../../results/report/name.ts';
 import type { AfterStepHook } from '../../run/after-step.ts';
-import type { StepGate } from '../../run/context.ts';
+import type { StepVeto } from '../../run/context.ts';
 import type { HeldBack } from '../../run/stop-rule.ts';
 
 export interface PageRuns {
@@ -24,7 +24,7 @@ export async function runPage(
   context: {
     readonly engine: Engine;
     readonly signal: AbortSignal;
-    readonly gate?: StepGate | undefined;
+    readonly gate?: StepVeto | undefined;
     /** The step whose new output the user has accepted with `--step`. */
     readonly accepted?: string | undefined;
   },

@@ -12,7 +12,7 @@ import type { Verdict } from '../../model/verdict.ts';
 import { findOuterNames } from '../../page/check/shell/outer-names.ts';
 import type { RecordedCheck } from '../../results/record/format.ts';
 import type { AfterStepHook, AttemptedStep } from '../../run/after-step.ts';
-import type { StepGate } from '../../run/context.ts';
+import type { StepVeto } from '../../run/context.ts';
 import { isBad } from '../../run/outcome.ts';
 import { leavesMainPath } from '../diagnose/finding.ts';
 import { settleImportedStep } from '../diagnose/imported-steps.ts';
@@ -43,7 +43,7 @@ export class PageCheck {
   }
 
   /** With a variable that nothing has set, a command would run, but not as its writer has meant it. */
-  readonly gate: StepGate = async ({ step, read }) => {
+  readonly gate: StepVeto = async ({ step, read }) => {
     const { plan, lacking } = this.planned;
     const outer = [...findOuterNames(plan.runbook).byStep].find(([each]) => each.id === step.id);
     const values = await read([...(outer?.[1].keys() ?? [])]);

@@ -15,14 +15,14 @@ import { exportedNames } from '../../model/step-variables.ts';
 import { usedNames } from '../../model/used-names.ts';
 import { type PlanOptions, planRun, planRuns } from '../../plan/plan-run.ts';
 import { agreedLabels } from '../../project/alerts/alert-values.ts';
+import { refuseOtherSystem } from '../../project/alerts/other-system.ts';
 import { filesOf, type LoadedPage } from '../../project/pages/load-pages.ts';
 import { findPageUrl } from '../../project/pages/page-url.ts';
 import { refuseShellSyntax } from '../../project/runs/plain-values.ts';
 import { refuseLabelsAsCode } from '../../project/runs/refuse-labels.ts';
 import { refuseProblems } from '../../project/runs/refuse-runs.ts';
-import { safeLine } from '../../results/report/safe-lines.ts';
 import type { AfterStepHook } from '../../run/after-step.ts';
-import type { StepGate } from '../../run/context.ts';
+import type { StepVeto } from '../../run/context.ts';
 import { describeRun } from '../../run/describe-run.ts';
 import type { GateVisit } from '../../run/gate-visit.ts';
 import { reportNotRun } from '../../run/step-report.ts';
@@ -56,7 +56,10 @@ export class Inquiry {
   constructor(incident: AlertGroup, project: Project, { hidesAlertName = false } = {}) {
     const { runbook, library } = incident.page;
     refuseUnusablePage(incident.page, project);
-    refuseOtherSystem(incident, project);
+    const { config } = project.opened.settings;
+    refuseOtherSystem([incident.subject], project.planning.target?.name, config, {
+      needsAll: true,
+    });
     const labels = incident.alerts.map((alert) => alert.labels);
     this.planning = {
       ...project.planning,
@@ -97,7 +100,7 @@ export class Inquiry {
   };
 
   /** Returns the reason to stop at a read-only step, or undefined if it may run. */
-  readonly #gate: StepGate = async ({ phase, step }) => {
+  readonly #gate: StepVeto = async ({ phase, step }) => {
     const lacking = findMissingValue(step, this.#missing);
     if (lacking)
       return `Step \`${step.id}\` needs \`${lacking}\`, for which the alert has no value`;
@@ -177,21 +180,4 @@ function refuseUnusablePage(page: LoadedPage, { opened, cwd }: Project): void {
       `\`${runbook.file}\` has no steps to run`,
       `read ${findPageUrl(runbook, opened, cwd)?.href ?? 'it'}`,
     );
-}
-
-/** Throws if the alert is about another system. A diagnosis of this target would look like one of the alert's system, and so would its command. */
-function refuseOtherSystem({ subject }: AlertGroup, { opened, planning }: Project): void {
-  const name = planning.target?.name ?? '';
-  const { labels = {} } = opened.settings.config.targets?.[name] ?? {};
-  for (const [label, own] of Object.entries(labels)) {
-    if (subject[label] === own) continue;
-    const found =
-      subject[label] === undefined
-        ? `no label \`${label}\``
-        : `\`${label}=${safeLine(subject[label])}\``;
-    throw new UserError(
-      `The alert has ${found}, but the target \`${name}\` is for \`${label}=${own}\``,
-      'send it to a receiver with the right `--target`',
-    );
-  }
 }

@@ -1,11 +1,13 @@
 // Lets the operator go back to a question, to change its answer.
 import { isQuestion } from '../../model/question.ts';
+import type { PlacedStep } from '../../plan/walk/position.ts';
 import type { Destination } from '../../plan/walk/seek.ts';
 import { safeLine } from '../../results/report/safe-lines.ts';
 import type { StepTurn } from '../../run/step-controller.ts';
+import type { LiveRun } from '../live/live-run.ts';
+import { readStanding } from '../log/step-state.ts';
 import type { Choice } from '../screens/screens.ts';
 import type { Prompts } from './prompts.ts';
-import type { SessionOptions } from './session-options.ts';
 
 export interface GoingBack {
   readonly kind: 'go-back';
@@ -15,15 +17,17 @@ export interface GoingBack {
 /** Returns the answered questions on the way to this step. An undo and Teardown have none. */
 export function listEarlierQuestions(
   { walk: { program, state }, phase, undoes, file: ownFile, step: own }: StepTurn,
-  { recorder }: SessionOptions,
+  { replay }: LiveRun,
 ): readonly Destination[] {
   if (phase.kind !== 'steps' || undoes !== undefined) return [];
+  const hasPassed = (placed: PlacedStep) =>
+    readStanding(replay.read(), placed, {}).state === 'passed';
   return state.stack.flatMap((frame) => {
     const { file, steps } = program.getBody(frame);
     const at = steps.findIndex(({ id }) => id === frame.step);
     return steps
       .slice(0, at < 0 ? undefined : at + 1)
-      .filter((step) => isQuestion(step) && recorder.hasPassed(file, step))
+      .filter((step) => isQuestion(step) && hasPassed({ file, step }))
       .filter(({ id }) => file !== ownFile || id !== own.id)
       .map(({ id }) => ({ file, step: id, course: frame.procedure }));
   });

@@ -1,5 +1,6 @@
-// Ends a guided run: how it has ended, its last screen and its exit code.
+// Ends a guided run with its last screen and its exit code.
 
+import type { LedEnd, LedRun } from '../../engine/led-run.ts';
 import type { Plan } from '../../model/plan.ts';
 import type { RunbookReport, StepReport } from '../../model/report.ts';
 import { type Outcome, worstOutcome } from '../../model/verdict.ts';
@@ -13,43 +14,26 @@ import { splitUndoRuns } from '../live/journal/changes.ts';
 import type { JournalWriter } from '../live/journal/file.ts';
 import type { EarlyEnd } from '../live/journal/recorder.ts';
 import { readStepStatuses, type StepStatus } from '../live/journal/step-history.ts';
-import type { LiveEnd, LiveRun } from '../live/live-run.ts';
 import { wrapText } from '../live/wrap-text.ts';
 import { nameOf, type StepPlace } from '../screens/step-place.ts';
-import type { GuideSession } from './session.ts';
 
-export interface GuideEnd {
+export interface GuideEnd extends LedEnd {
   readonly plan: Plan;
-  readonly session: GuideSession;
+  readonly led: LedRun;
   readonly report: RunbookReport;
-  readonly live: LiveRun;
   /** The page's text after its last step, or about handing over. */
   readonly epilogue: readonly string[];
-  /** The lines about the changes in effect. */
-  readonly aftermath: readonly string[];
-}
-
-/** Says for the journal how the run has ended. */
-export function describeEnd(
-  { io }: GuideRequest,
-  { session, report, live }: Pick<GuideEnd, 'session' | 'report' | 'live'>,
-): LiveEnd {
-  const { early } = live.recorder;
-  const step = session.leftAt;
-  if (io.signal.aborted) return { how: 'interrupted', step, early };
-  if (step !== undefined) return { how: 'quit', step, early };
-  return { how: report.steps.some(isBrokenFixture) ? 'interrupted' : 'completed', early };
 }
 
 /** Resolves to the exit code. */
 export async function finishGuide(request: GuideRequest, end: GuideEnd): Promise<number> {
-  const { session, report, live, aftermath } = end;
+  const { led, report, aftermath } = end;
+  const { live } = led;
   const { early } = live.recorder;
   const isGone = request.io.signal.aborted;
   const broken = report.steps.find(isBrokenFixture);
-  if (session.leftAt !== undefined || isGone) {
-    const step = session.leftAt;
-    await tellAftermath(request.terminal, ['', describeQuit(request, step), ...aftermath]);
+  if (led.leftAt !== undefined || isGone) {
+    await tellAftermath(request.terminal, ['', safeLine(describeQuit(request, end)), ...aftermath]);
     return exitCodes.interrupted;
   }
   if (broken !== undefined) {
@@ -79,7 +63,7 @@ export async function finishGuide(request: GuideRequest, end: GuideEnd): Promise
     hasVerdict(results, id),
   );
   const code = exitCodeOf([...results, ...around], hasRun);
-  return code === exitCodes.pass && session.hasRefused ? exitCodes.handOver : code;
+  return code === exitCodes.pass && led.hasRefused ? exitCodes.handOver : code;
 }
 
 /** Commands and links are indented, and stay on one line so that they can be copied. */
@@ -126,14 +110,11 @@ function isBrokenFixture({ phase, outcome }: StepReport): boolean {
   return phase === 'fixture-setup' && (outcome === 'fail' || outcome === 'error');
 }
 
-function describeQuit({ runbook, options }: GuideRequest, step: string | undefined): string {
-  const quit = `Quit ${step === undefined ? 'before the first step' : `at step \`${step}\``}.`;
+function describeQuit({ options }: GuideRequest, { led: { leftAt }, teardown }: GuideEnd): string {
+  const quit = `Quit ${leftAt === undefined ? 'before the first step' : `at step \`${leftAt}\``}.`;
   if (options.fixture === true)
     return `${quit} The fixture was removed, so the next practice run starts from the beginning.`;
-  const hasTeardown = runbook.sections.some(
-    ({ role, steps }) => role === 'teardown' && steps.length > 0,
-  );
-  return hasTeardown ? `${quit} Teardown has not run.` : quit;
+  return teardown === undefined ? quit : `${quit} ${teardown}`;
 }
 
 function summary(

@@ -1,7 +1,7 @@
 // Runs `runbook guide` for one page, from the caller's options to the exit code.
 
 import { Engine } from '../../engine/engine.ts';
-import type { Operator } from '../../engine/lead.ts';
+import { LedRun } from '../../engine/led-run.ts';
 import { maskerOf } from '../../mask/plan-masker.ts';
 import type { RunbookReport } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
@@ -38,8 +38,7 @@ import { takeOverIncident } from '../live/take-over.ts';
 import type { PageLibrary } from '../log/library.ts';
 import type { ScreenStyle } from '../screens/screens.ts';
 import { acceptEdits } from './accept-edits.ts';
-import { describeEnd, finishGuide, tellAftermath } from './finish.ts';
-import { GuideHolds } from './holds.ts';
+import { finishGuide, tellAftermath } from './finish.ts';
 import { askForLostLists, planGuide } from './plan-guide.ts';
 import { Prose } from './prose.ts';
 import { GuideSession } from './session.ts';
@@ -73,40 +72,30 @@ export async function guidePage(request: GuideRequest): Promise<number> {
   const isConfirmed =
     target === undefined ||
     (await consent(target, { plan, steps: listOwnSteps(plan), options, asking }));
-  let begun: { readonly live: LiveRun; readonly session: GuideSession } | undefined;
-  let aftermath: readonly string[] = [];
-  const prose = new Prose(request);
-  const person: Operator = {
+  await using engine = new Engine({ opened, plans: [plan], options, io });
+  const led = await LedRun.start(engine, {
+    ...start,
     kind: 'person',
     place,
     found,
-    async begin(live) {
-      for (const [name, value] of Object.entries(lists)) live.variables.set(name, value);
-      const opening = { ...start, place, live, found };
-      await tellOpening(request, opening, look());
-      const holds = new GuideHolds(pages, plan, live.journal);
-      const session = openSession(request, opening, { look, prose, isConfirmed, holds });
-      begun = { live, session };
-      return {
-        emit: session.onEvent,
-        decide: session.lead,
-        resume: start.resumed,
-        earlierChanges: start.changes,
-        conclude: (report) => describeEnd(request, { session, report, live }),
-      };
-    },
-    onEnd(lines) {
-      aftermath = lines;
-    },
-  };
-  await using engine = new Engine({ opened, plans: [plan], options, io });
-  const { report } = await engine.run(plan, person).catch(async (error: unknown) => {
-    await tellAftermath(terminal, aftermath);
+    signal: io.signal,
+  });
+  const opening = { ...start, place, live: led.live, found };
+  const prose = new Prose(request);
+  try {
+    for (const [name, value] of Object.entries(lists)) led.live.variables.set(name, value);
+    await tellOpening(request, opening, look());
+  } catch (error) {
+    led.abandon(error as Error);
+  }
+  await openSession(request, opening, { led, look, prose, isConfirmed }).lead();
+  const end = await led.end();
+  const report = await led.report.catch(async (error: unknown) => {
+    await tellAftermath(terminal, end.aftermath);
     throw error;
   });
-  if (begun === undefined) throw new Error('The run has ended before it began');
-  const epilogue = findEpilogue(request, { report, live: begun.live, prose }, look());
-  return await finishGuide(request, { ...begun, plan, report, epilogue, aftermath });
+  const epilogue = findEpilogue(request, { report, live: led.live, prose }, look());
+  return await finishGuide(request, { ...end, led, plan, report, epilogue });
 }
 
 /** Undefined if the run needs no earlier journal. */
@@ -134,35 +123,20 @@ async function openEarlierRun(
 
 function openSession(
   request: GuideRequest,
-  { plan, live, startAt, found, resumed }: Opening,
-  {
-    look,
-    prose,
-    isConfirmed,
-    holds,
-  }: Pick<SessionOptions, 'look' | 'prose' | 'isConfirmed' | 'holds'>,
+  { plan, startAt, found, resumed }: Opening,
+  parts: Pick<SessionOptions, 'led' | 'look' | 'prose' | 'isConfirmed'>,
 ): GuideSession {
   const { runbook, options, terminal, io } = request;
-  const { steps, recorder, briefer, approvals, variables } = live;
   return new GuideSession({
+    ...parts,
     runbook,
-    steps,
     terminal,
-    recorder,
-    briefer,
-    approvals,
-    holds,
-    variables,
-    look,
-    prose,
     ...(plan.target !== undefined && { target: plan.target.name }),
-    isConfirmed,
     plan,
-    resumed,
     usualMs: usualOf(request),
-    ...(startAt !== undefined && { startAt }),
+    startsAtTop: (startAt ?? resumed) === undefined,
     isRollback: takesBack(request),
-    asksAbove: found === undefined,
+    asksAbove: startAt !== undefined && found === undefined,
     yesReadOnly: options.yesReadOnly === true,
     isLive: io.env['TERM'] !== 'dumb',
     signal: io.signal,

@@ -23,12 +23,13 @@ export class Presenter {
   }
 
   proseOf(turn: StepTurn): PageProse {
-    const { prose, briefer, look } = this.#options;
-    return prose.around(turn.phase.file, briefer.stepsAround(turn), look());
+    const { prose, led, look } = this.#options;
+    return prose.around(turn.phase.file, led.live.briefer.stepsAround(turn), look());
   }
 
   async present(turn: StepTurn): Promise<void> {
-    const { runbook, briefer, usualMs, variables, look } = this.#options;
+    const { runbook, led, usualMs, look } = this.#options;
+    const { briefer, variables } = led.live;
     const { step, procedure, phase, rounds, elements } = turn;
     const steps = briefer.stepsAround(turn);
     const usual = phase.file === runbook.file ? usualMs(step) : undefined;
@@ -64,9 +65,9 @@ export class Presenter {
       report.outcome === 'pass'
         ? outputLines(report.stdout ?? '', report.stderr ?? '', look)
         : formatTrouble(rest, colors).map((line) => `  ${line}`.trimEnd());
-    const { variables, terminal } = this.#options;
+    const { led, terminal } = this.#options;
     const names = Object.entries(captured).map(
-      ([name, value]) => `    ${name} = ${variables.shown(name, value)}`,
+      ([name, value]) => `    ${name} = ${led.live.variables.shown(name, value)}`,
     );
     const warnings = warningsOf(report).map((text) => `  ${colors.yellow(text)}`);
     const { decision } = turn.step;
@@ -102,17 +103,17 @@ export class Presenter {
 
   /** The text since the step above, if the run comes from there; else the headings and the text directly above. */
   #textBefore(turn: StepTurn): readonly string[] {
-    const { briefer, isRollback, startAt, resumed, prose } = this.#options;
+    const { led, isRollback, startsAtTop, prose } = this.#options;
     const { step, procedure, phase } = turn;
     const undo = describeUndo(turn);
     if (undo !== undefined) return wrapText(undo, this.#options.look().width);
-    const steps = briefer.stepsAround(turn);
+    const steps = led.live.briefer.stepsAround(turn);
     const above = steps[steps.indexOf(step) - 1];
     const last = this.#last;
     if (last?.step === step) return [];
     const isStraight =
       last === undefined
-        ? (startAt ?? resumed) === undefined && procedure === undefined
+        ? startsAtTop && procedure === undefined
         : last.step === above && last.phase.file === phase.file;
     const isNewSection = above?.title !== step.title;
     // Other sections may lie between the Setup of another page and the one that a row leads to.

@@ -10,7 +10,7 @@ import { type Choice, fullOutputLines, promptLines } from '../screens/screens.ts
 import type { SessionOptions } from './session-options.ts';
 
 /** Thrown by a nested prompt when the user wants to quit. */
-class Leaving extends Error {}
+class Quitting extends Error {}
 
 export class Prompts {
   readonly #options: SessionOptions;
@@ -34,7 +34,7 @@ export class Prompts {
       const typed = await this.ask(promptLines(choices, look()));
       const key = others[typed] ?? typed;
       if (!choices.some((choice) => choice.key === key)) await this.#tellUnknown(typed, choices);
-      else if (key === 'q') throw new Leaving();
+      else if (key === 'q') throw new Quitting();
       else if (key === 'a') await this.#addNote();
       else if (key === 'o') await this.#showOutput();
       else if (key === 'v') {
@@ -53,7 +53,7 @@ export class Prompts {
   }
 
   async #addNote(): Promise<void> {
-    const { recorder, briefer } = this.#options;
+    const { recorder, briefer } = this.#options.led.live;
     const text = await this.ask('Note for the journal (press Enter to go back) › ');
     if (text !== '') recorder.note(text, briefer.currentStep);
   }
@@ -72,7 +72,7 @@ export class Prompts {
   }
 
   async #setVariable(): Promise<boolean> {
-    const { variables } = this.#options;
+    const { variables } = this.#options.led.live;
     const { dim } = this.#options.look().colors;
     await this.#say(...variables.describe().map((text) => dim(`    ${safeLine(text)}`)));
     const typed = await this.ask('Name (press Enter to go back) › ');
@@ -84,10 +84,16 @@ export class Prompts {
       );
       return false;
     }
-    const value = given ?? (await this.askForValue(name, 'Value'));
-    const refusal = variables.refuse(name, value);
+    const value = given ?? (await this.#askForValue(name, 'Value'));
+    const fits = await this.#fits(name, value);
+    if (fits) variables.set(name, value);
+    return fits;
+  }
+
+  /** Says why the value does not suit its variable, if that is so. */
+  async #fits(name: string, value: string): Promise<boolean> {
+    const refusal = this.#options.led.refuseValue(name, value);
     if (refusal !== undefined) await this.#say(...this.#wrapped(`${refusal}.`));
-    else variables.set(name, value);
     return refusal === undefined;
   }
 
@@ -99,27 +105,36 @@ export class Prompts {
   async askForValues(names: readonly string[]): Promise<void> {
     for (const name of names) {
       const words = `${name}, which it would have set (press Enter to leave it unset)`;
-      const value = await this.askForValue(name, words);
-      if (value !== '') this.#options.variables.set(name, value);
+      const value = await this.askUntilFits(name, words);
+      if (value !== undefined) this.#options.led.live.variables.set(name, value);
     }
   }
 
-  async askForValue(name: string, words: string): Promise<string> {
-    const isHidden = this.#options.variables.isSecret(name) || namesSecret(name);
+  /** Resolves to undefined at an empty line. */
+  async askUntilFits(name: string, words: string): Promise<string | undefined> {
+    for (;;) {
+      const value = await this.#askForValue(name, words);
+      if (value === '') return undefined;
+      if (await this.#fits(name, value)) return value;
+    }
+  }
+
+  async #askForValue(name: string, words: string): Promise<string> {
+    const isHidden = this.#options.led.live.variables.isSecret(name) || namesSecret(name);
     return await this.ask(`${words} › `, isHidden);
   }
 
   async ask(prompt: string, hidden = false): Promise<string> {
     const answer: PromptReply = await this.#options.terminal.ask(prompt, { hidden });
     if (answer.kind === 'text') return answer.text;
-    throw new Leaving();
+    throw new Quitting();
   }
 
   async untilLeaving<T>(left: T, work: () => Promise<T>): Promise<T> {
     try {
       return await work();
     } catch (error) {
-      if (error instanceof Leaving) return left;
+      if (error instanceof Quitting) return left;
       throw error;
     }
   }

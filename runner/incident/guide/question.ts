@@ -9,14 +9,12 @@ import { createForm } from '../live/question-form.ts';
 import { fillIn } from '../screens/briefing.ts';
 import { fillChoice, listChoiceLines } from '../screens/question.ts';
 import type { Choice } from '../screens/screens.ts';
-import type { Gate } from './dialogue.ts';
+import type { Leaving } from './dialogue.ts';
 import { chooseQuestion, offerGoingBack } from './earlier-answers.ts';
 import { Prompts } from './prompts.ts';
 import type { SessionOptions } from './session-options.ts';
 
-export type Answered =
-  | Extract<Gate, { kind: 'skip' | 'quit' | 'go-back' }>
-  | { readonly kind: 'run'; readonly reply?: Reply };
+type Answered = Leaving | { readonly kind: 'run'; readonly reply: Reply };
 
 export async function askQuestion(
   turn: StepTurn,
@@ -24,10 +22,10 @@ export async function askQuestion(
   options: SessionOptions,
   earlier: readonly Destination[],
 ): Promise<Answered> {
-  const { plan, variables, terminal } = options;
+  const { plan, led, terminal } = options;
   const prompts = new Prompts(options);
   const say = (line: string) => terminal.print(`${line}\n`);
-  const { choices, refuse, read } = await createForm(turn, plan, variables);
+  const { choices, refuse, read } = await createForm(turn, plan, led.live.variables);
   const text = safeLines(fillIn(turn.step.code, values)).map((line) => `    ${line}`);
   const list = listChoiceLines(choices);
   await say([...text, '', ...list, ...(list.length > 0 ? [''] : [])].join('\n'));

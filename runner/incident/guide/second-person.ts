@@ -1,50 +1,46 @@
 // Waits in a guided run until a colleague has approved a step, or the operator has decided otherwise.
 import { isHostTrouble } from '../../errors.ts';
 import { safeLine } from '../../results/report/safe-lines.ts';
-import type { StepTurn } from '../../run/step-controller.ts';
-import type { Brief } from '../live/briefer.ts';
+import type { Assessment } from '../live/clearance.ts';
 import { wrapText } from '../live/wrap-text.ts';
-import { Prompts } from './prompts.ts';
 import type { SessionOptions } from './session-options.ts';
 
-/** Resolves to whether the step may run. If not, the operator is asked about it again. */
+/** With `again`, the operator is asked about the step once more. */
 export async function awaitSecondPerson(
-  turn: StepTurn,
-  brief: Brief,
+  offer: Assessment,
   options: SessionOptions,
-): Promise<boolean> {
-  const { approvals, signal } = options;
-  if (!approvals.needSecondPerson(turn)) return true;
-  const approver = await askAndWait(turn, brief, options).catch(async (error: unknown) => {
+): Promise<'granted' | 'again' | 'quit'> {
+  const { led, terminal, signal } = options;
+  const { approvals, variables } = led.live;
+  if (!offer.obstacles.some(({ kind }) => kind === 'second-person')) return 'granted';
+  const approver = await askAndWait(offer, options).catch(async (error: unknown) => {
     if (!isHostTrouble(error)) throw error;
-    await say(options, `${options.variables.masker.mask(error.message)}.`);
+    await say(options, `${variables.masker.mask(error.message)}.`);
     return undefined;
   });
   if (approver !== undefined) {
-    approvals.grant(turn, [approver]);
     await say(options, `Approved by ${approver}.`);
-    return true;
+    return 'granted';
   }
-  await approvals.withdraw();
-  if (signal.aborted) return false;
+  await approvals.cancelRequest();
+  if (signal.aborted) return 'quit';
   if (!approvals.mayGoAlone) {
     await say(options, 'Nobody has approved the step, and the policy lets nobody go on alone.');
-    return false;
+    return 'again';
   }
   await say(options, 'Nobody has approved the step. You may go on alone, if you say why.');
-  const prompts = new Prompts(options);
-  const reason = await prompts.untilLeaving(undefined, () => prompts.reason());
-  if (reason !== undefined) await approvals.goAlone(turn, reason);
-  return reason !== undefined;
+  for (;;) {
+    const typed = await terminal.ask('alone: REASON go on · Enter go back · q quit › ');
+    if (typed.kind !== 'text' || typed.text === 'q') return 'quit';
+    if (typed.text === '') return 'again';
+    if (await approvals.goAlone(typed.text)) return 'granted';
+    await say(options, 'To go on alone, begin the line with `alone:`; nothing was run.');
+  }
 }
 
-async function askAndWait(
-  turn: StepTurn,
-  brief: Brief,
-  options: SessionOptions,
-): Promise<string | undefined> {
-  const { approvals, terminal, signal } = options;
-  const request = await approvals.ask(turn, brief, { first: approvals.operator });
+async function askAndWait(offer: Assessment, options: SessionOptions): Promise<string | undefined> {
+  const { led, terminal, signal } = options;
+  const request = await led.request(offer);
   void request.chatProblem.then(async (problem) => {
     if (problem !== undefined) await say(options, `The chat has not got the request: ${problem}`);
   });
@@ -54,9 +50,10 @@ async function askAndWait(
     if (stopped.aborted) resolve(undefined);
     stopped.addEventListener('abort', () => resolve(undefined));
   });
+  const lines = led.live.approvals.describeWait(offer.turn, request);
   return await terminal.duringWork(
     async () => {
-      await say(options, ...approvals.describeWait(turn, request), 'Waiting. Ctrl-C stops that.');
+      await say(options, ...lines, 'Waiting. Ctrl-C stops that.');
       return (await Promise.race([request.approval, left]))?.who;
     },
     () => stop.abort(),

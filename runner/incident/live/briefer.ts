@@ -5,10 +5,10 @@ import type { Plan } from '../../model/plan.ts';
 import { isReservedVariable } from '../../model/reserved-variables.ts';
 import type { Step } from '../../model/runbook.ts';
 import { classOf, isChange } from '../../model/step-class.ts';
-import { assignedNames, namesSetBy, variablesUsedBy } from '../../model/step-variables.ts';
-import { usedNames } from '../../model/used-names.ts';
+import { assignedNames, namesSetBy } from '../../model/step-variables.ts';
+import { listUnguardedNames, usedNames } from '../../model/used-names.ts';
 import type { Bindings } from '../../plan/walk/state.ts';
-import type { RanStep, ShellView, StepTurn } from '../../run/step-controller.ts';
+import type { RanStep, ReachedStep, ShellView } from '../../run/step-controller.ts';
 import type { StepVisit } from '../../run/visit.ts';
 import type { Journal } from '../log/journal.ts';
 import { type Briefing, describeParts } from '../screens/briefing.ts';
@@ -118,13 +118,13 @@ export class Briefer {
   }
 
   /** The steps among which this one stands: the main path, a remedy, or the Teardown of another page. */
-  stepsAround({ procedure, phase }: StepTurn): readonly Step[] {
+  stepsAround({ procedure, phase }: ReachedStep): readonly Step[] {
     const { plan, steps } = this.#of;
     return procedure?.steps ?? (phase.file === plan.runbook.file ? steps : phase.steps);
   }
 
   /** Before anything else is done with the step. */
-  noteVisit({ step, elements, procedure, undoes }: StepTurn): void {
+  noteVisit({ step, elements, procedure, undoes }: ReachedStep): void {
     this.currentStep = step.id;
     this.#awaited = new Set(undoes?.change.lost);
     this.#noteBindings(elements);
@@ -154,7 +154,7 @@ export class Briefer {
   }
 
   /** `probes`: asks the shell, instead of trusting what it said after the last step. */
-  async brief(turn: StepTurn, probes: boolean): Promise<Brief> {
+  async brief(turn: ReachedStep, probes: boolean): Promise<Brief> {
     const { journal, variables } = this.#of;
     const { step } = turn;
     const [steps, place] = [this.stepsAround(turn), this.placeOf(turn)];
@@ -233,7 +233,7 @@ export class Briefer {
     this.#stale.delete(name);
   }
 
-  async #inspect({ phase, step, undoes, inspect }: StepTurn, probes: boolean) {
+  async #inspect({ phase, step, undoes, inspect }: ReachedStep, probes: boolean) {
     const { variables } = this.#of;
     // Teardown begins in the first directory.
     const directory = phase.kind === 'steps' && !undoes ? this.#directory : undefined;
@@ -262,7 +262,7 @@ export class Briefer {
   /** A value of the same name in the environment does not stand in for the one that a step should have set. */
   #isMissing(
     name: string,
-    turn: StepTurn,
+    turn: ReachedStep,
     { values }: ShellView,
     statuses: ReadonlyMap<string, StepStatus>,
   ): boolean {
@@ -281,11 +281,12 @@ export class Briefer {
         ? namesSetBy(other).includes(name)
         : other.captures.includes(name);
     const above = steps.slice(0, steps.indexOf(step)).filter(sets);
+    // A step with a fallback is written for the paths on which nothing sets the variable.
+    const isOffPath = above.every(({ id }) => !statuses.has(id));
+    if (isOffPath && !listUnguardedNames(step).includes(name)) return false;
     if (above.some(({ captures }) => captures.includes(name))) return true;
     if (above.length > 0) return above.every(({ id }) => statuses.get(id)?.outcome !== 'pass');
-    const uses = variablesUsedBy(step).filter((use) => use.name === name);
-    const canDoWithout = !isChange(step) && uses.every(({ hasFallback }) => hasFallback);
-    if (canDoWithout || Object.hasOwn(plan.target?.env ?? {}, name)) return false;
+    if (Object.hasOwn(plan.target?.env ?? {}, name)) return false;
     const all = plan.runbook.sections.flatMap((section) => section.steps);
     return all.some((other) => !steps.some(({ id }) => id === other.id) && sets(other));
   }

@@ -2,7 +2,7 @@
 // which changes are in effect and how to take them back.
 
 import { relative } from 'node:path';
-import { isHostTrouble, isUserError } from '../../errors.ts';
+import { isHostTrouble } from '../../errors.ts';
 import type { Masker } from '../../mask/masker.ts';
 import { maskerOf } from '../../mask/plan-masker.ts';
 import type { Leftover } from '../../model/leftover.ts';
@@ -12,14 +12,13 @@ import type { Step } from '../../model/runbook.ts';
 import { classOf } from '../../model/step-class.ts';
 import { safeLine } from '../../results/report/safe-lines.ts';
 import { describeRefusal, findRefusedStep } from '../../run/consent.ts';
-import type { GateVisit } from '../../run/gate-visit.ts';
 import { listPageSteps } from '../../run/values/injection-guard.ts';
 import type { EntryOf, Start, Witness } from '../log/entries.ts';
-import { describeAftermath } from './aftermath.ts';
+import { describeAftermath, openLibrary } from './aftermath.ts';
 import { Announcer } from './announcer.ts';
 import { Approvals } from './approvals/approvals.ts';
-import { awaitSecondPerson } from './approvals/unattended.ts';
 import { Briefer } from './briefer.ts';
+import { Clearance } from './clearance.ts';
 import { listChangesInEffect } from './journal/changes.ts';
 import { JournalWriter } from './journal/file.ts';
 import type { Found } from './journal/find.ts';
@@ -27,6 +26,7 @@ import { findJournalHome } from './journal/home.ts';
 import { newJournalPath } from './journal/list.ts';
 import { PrivateValues, removeExpiredValues } from './journal/private-values.ts';
 import { JournalRecorder } from './journal/recorder.ts';
+import { JournalReplay } from './journal/replay.ts';
 import { stepDigests } from './journal/step-digests.ts';
 import type { LiveRequest } from './live-request.ts';
 import { findLockHost } from './lock-host.ts';
@@ -45,6 +45,8 @@ export class LiveRun {
   readonly briefer: Briefer;
   readonly recorder: JournalRecorder;
   readonly approvals: Approvals;
+  readonly replay: JournalReplay;
+  readonly clearance: Clearance;
   /** The steps of the page itself, in run order. */
   readonly steps: readonly Step[];
   readonly #request: LiveRequest;
@@ -118,28 +120,24 @@ export class LiveRun {
         if (mayChange(step, plan)) this.#announcer?.announceStart(step);
       },
       takeApproval: (visit) => this.approvals.take(visit),
-      findObjection: async (visit) =>
-        (await this.#findObjection(visit)) ?? (await awaitSecondPerson(visit, this.approvals, io)),
     });
-  }
-
-  async #findObjection(visit: GateVisit): Promise<string | undefined> {
-    const { phase, step } = visit;
-    if (classOf(step) === 'read-only' || step.isByHand) return undefined;
-    try {
-      if (phase.file !== this.#request.plan.runbook.file) await this.#locks?.hold(phase.file);
-      return (await this.findLeftover(visit))?.reason;
-    } catch (error) {
-      if (!isUserError(error)) throw error;
-      return this.variables.masker.mask(`${error.message}; ${error.hint}`);
-    }
+    const page = request.opened.pages.find(({ runbook }) => runbook.file === plan.runbook.file);
+    this.replay = new JournalReplay(openLibrary(plan.runbook, page?.library), plan, journal);
+    this.clearance = new Clearance(request, {
+      journal,
+      variables,
+      replay: this.replay,
+      briefer: this.briefer,
+      approvals: this.approvals,
+      findLeftover: (visit) => this.#findLeftover(visit),
+    });
   }
 
   /**
    * Resolves to what an earlier run has left of this same change. The lock comes first, because a colleague who is still
    * at work has no end either, so this throws a `UserError` if one has the step's page.
    */
-  async findLeftover(visit: ChangeVisit): Promise<Leftover | undefined> {
+  async #findLeftover(visit: ChangeVisit): Promise<Leftover | undefined> {
     if (!makesChange(visit)) return undefined;
     const { file } = visit.phase;
     if (file !== this.#request.plan.runbook.file) await this.#locks?.hold(file);

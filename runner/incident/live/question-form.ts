@@ -1,9 +1,9 @@
 // Turns a question into a form for a terminal, and a filled form into the reply.
 import { judgeChoice, judgeGivenAnswer, refuseField } from '../../judge/judge-answer.ts';
 import type { Plan } from '../../model/plan.ts';
-import { listChoices, type Reply } from '../../model/question.ts';
+import { isAskedForEach, listChoices, type Reply } from '../../model/question.ts';
 import { describeAsking } from '../../run/answers.ts';
-import type { StepTurn } from '../../run/step-controller.ts';
+import type { ReachedStep } from '../../run/step-controller.ts';
 import type { FilledForm, FormChoice } from '../screens/question.ts';
 import type { Variables } from './variables.ts';
 
@@ -16,13 +16,14 @@ export interface QuestionForm {
 
 /** What the caller has given for the question is only suggested, because the person must confirm it. */
 export async function createForm(
-  { step, phase, inspect }: StepTurn,
+  { step, phase, rounds, inspect }: ReachedStep,
   plan: Plan,
   variables: Variables,
 ): Promise<QuestionForm> {
   const { values } = await inspect({ keepsLoss: true });
   const asking = describeAsking(plan, phase.file, Object.fromEntries(values));
-  const given = judgeGivenAnswer(step, plan.answers ?? {}, asking);
+  const answers = (!isAskedForEach(rounds) && plan.answers) || {};
+  const given = judgeGivenAnswer(step, answers, asking);
   const suggested = typeof given === 'object' ? given : undefined;
   const all = listChoices(step);
   const choices = all.map(({ row, label, fields }): FormChoice => {

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import type { Step } from '../../model/runbook.ts';
 import type { ShellParts } from '../../model/shell-parts.ts';
-import type { ShellLoss, ShellView, StepTurn } from '../../run/step-controller.ts';
+import type { ReachedStep, ShellLoss, ShellView } from '../../run/step-controller.ts';
 import { describeParts } from '../screens/briefing.ts';
 
 export function describeMissing(name: string, { outerNames }: Step): string {
@@ -33,7 +33,7 @@ export function fingerprint(value: string): string {
 
 /** An undo runs in the directory of its change, or not at all. */
 export function findObstacle(
-  { undoes, masker }: StepTurn,
+  { undoes, masker }: ReachedStep,
   { directory }: ShellView,
 ): string | undefined {
   const wanted = undoes?.change.values['PWD'] ?? directory;

@@ -1,5 +1,6 @@
 // Lets `guide` go on with an incident from a browser, which a link or a saved file has brought.
 import { UserError } from '../../errors.ts';
+import { refuseOtherSystem } from '../../project/alerts/other-system.ts';
 import { parseIncident, type SharedIncident } from '../log/entries.ts';
 import type { PageLibrary } from '../log/library.ts';
 import { decodeIncident } from '../log/link.ts';
@@ -17,6 +18,7 @@ export function takeOverIncident(
 ): string | undefined {
   const incident = readIncident(options, io.cwd);
   if (incident === undefined) return undefined;
+  refuseOtherSystem([incident.labels], place, opened.settings.config);
   const { file, title, sha256 } = runbook;
   const linked = [...pages.pages.values()].map((page) => [page.file, page.sha256]);
   const witness = {

@@ -1,9 +1,11 @@
 // Variables of a live run: parameters, captures and values set by the user. Keeps journal and shells up to date.
 
+import { describeUnfit, listCapturing, validateValue } from '../../judge/validate-value.ts';
 import type { Masker } from '../../mask/masker.ts';
 import { hasMask } from '../../mask/secrets.ts';
-import { refuseValue, shortestSecret } from '../../model/parameter-value.ts';
 import type { Plan } from '../../model/plan.ts';
+import { listParametersOf } from '../../run/answers.ts';
+import type { StepVisit } from '../../run/visit.ts';
 import type { JournalWriter } from './journal/file.ts';
 
 export class Variables {
@@ -88,12 +90,13 @@ export class Variables {
     this.#onSet?.(name);
   }
 
-  /** The reason why the value is invalid, as a sentence; undefined if it is valid. */
-  refuse(name: string, value: string): string | undefined {
-    const parameter = this.#plan.runbook.runbook?.parameters.find((known) => known.name === name);
-    if (parameter !== undefined) return refuseValue(parameter, value);
-    if (!this.isSecret(name) || value.length >= shortestSecret) return undefined;
-    return `Unexpected length of the secret \`${name}\`, expected at least ${shortestSecret} characters`;
+  /** Returns why the value does not suit the variable of that name on the visited page, if that is so. */
+  refuse(name: string, value: string, { file, walk }: StepVisit): string | undefined {
+    const declared = listParametersOf(this.#plan, file).find((each) => each.name === name);
+    const parameter = declared ?? (this.isSecret(name) ? { type: 'secret' as const } : undefined);
+    const placeholders = parameter ? [] : listCapturing(walk.program.listSteps(file), name);
+    const wanted = validateValue(value, { parameter, placeholders });
+    return wanted && describeUnfit(name, wanted);
   }
 
   /** Returns the variables that the shells do not have yet, and marks them as passed on. */

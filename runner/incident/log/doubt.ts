@@ -2,6 +2,7 @@
 // exit code nor where a paste has come from, so it asks the reader.
 import { findErrorLine } from '../../judge/command-failure.ts';
 import { findJudgedLines, hasWording } from '../../judge/judged-lines.ts';
+import { listPlaceholders } from '../../judge/validate-value.ts';
 import { expectedExitOf } from '../../model/exit-code.ts';
 import { allSteps, findHeading, stepsBelow } from '../../model/outline.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
@@ -9,7 +10,6 @@ import { classOf, isChange } from '../../model/step-class.ts';
 import { usedNames } from '../../model/used-names.ts';
 import { targetOf } from '../../plan/library.ts';
 import type { Values } from '../../plan/walk/state.ts';
-import { listPlaceholders } from './captures.ts';
 import { quoteWord } from './command.ts';
 import { squeeze } from './echo.ts';
 import type { Doubt } from './entries.ts';

@@ -72,6 +72,8 @@ const approvalSchema = z.object({
   by: z.array(line),
   /** Why the operator has gone on without the second person that the step needs. */
   alone: z.optional(line),
+  /** What a person has overridden, other than a hold: another place, or the change of an earlier run. */
+  despite: z.optional(z.array(z.string())),
 });
 
 /** A doubt is the reason why the reader was asked about a paste. */
@@ -127,6 +129,10 @@ export const entrySchema = z.discriminatedUnion('kind', [
     kind: z.literal('jump'),
     /** A person has named this very step, with `--from`. */
     byName: flag,
+    /** A person has gone back to this question. That excuses no step above it. */
+    changesAnswer: flag,
+    /** The person who has gone on against these holds for an assistant. */
+    who: z.optional(line),
     /** These steps were holding it back, and a person has chosen to go on anyway. */
     against: z.optional(z.array(z.object({ step: line, reason: holdReasonSchema }))),
   }),
@@ -148,6 +154,8 @@ export const entrySchema = z.discriminatedUnion('kind', [
     doubt: z.optional(doubtSchema),
     /** Why the step did not pass, or why the operator has skipped it. */
     reason: z.optional(z.string()),
+    /** With `skip`, an earlier result of the step stands as it is. Without it, the operator has accepted that result. */
+    isUnsettled: flag,
     /** What the operator has asked for in place of the next step. */
     request: z.optional(z.enum(['undo', 'reenter', 'retry'])),
     /** Somebody was there to be offered the undo of a remedy that did not help. */

@@ -5,7 +5,7 @@ export { maskForms } from '../../mask/secrets.ts';
 export { type DecisionRow, describeWhen } from '../../model/decision.ts';
 export { fillVariables } from '../../model/instruction.ts';
 export { allSteps, findHeading, stepsBelow } from '../../model/outline.ts';
-export { isQuestion } from '../../model/question.ts';
+export { isAskedForEach, isQuestion } from '../../model/question.ts';
 export { classOf, isChange } from '../../model/step-class.ts';
 export { targetOf } from '../../plan/library.ts';
 export type { PlacedStep, Position } from '../../plan/walk/position.ts';
@@ -30,17 +30,19 @@ export {
   parseIncident,
   type SharedIncident,
 } from './entries.ts';
-export { createOverride, hasFailed, listHolds } from './holds/holds.ts';
+export { createOverride, hasFailed } from './holds/holds.ts';
 export type { Hold } from './holds/way.ts';
 export { readIncidentText, relocateIncident } from './journal.ts';
 export { SiteLibrary } from './library.ts';
 export { decodeIncident, encodeIncident, incidentFragment } from './link.ts';
-export { findResult, type Offer, offerStep } from './offer.ts';
+export { findHolds } from './obstacles.ts';
+export { assessOffer, findResult, type Offer, offerStep } from './offer.ts';
 export { findCleanup, findHoldAhead, findReturn, listAwaited, listSubjects } from './outlook.ts';
 export { findMissingProgram } from './pasted-output.ts';
 export { writeLog } from './post-mortem.ts';
 export { commandEnd, listPsqlValues, wrapForPsql } from './psql-command.ts';
 export { Replay } from './replay.ts';
 export { omitSecrets, shareIncident } from './share.ts';
+export { hasResult, readStanding } from './step-state.ts';
 export { findSuggestedChoice, omitAnswers } from './suggestions.ts';
 export { findOutput, isDone, type LoggedVisit } from './visit.ts';

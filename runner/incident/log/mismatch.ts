@@ -5,13 +5,13 @@ import { matchLine } from '../../judge/matchers/match-line.ts';
 import { unset } from '../../judge/matchers/placeholder.ts';
 import { findRowInLine } from '../../judge/matchers/row-line.ts';
 import { quoteValue } from '../../judge/printable.ts';
+import { listPlaceholders } from '../../judge/validate-value.ts';
 import { describeCondition } from '../../model/describe-condition.ts';
 import type { Placeholder, TextLine, ValueType } from '../../model/expectation.ts';
 import { operandsOf } from '../../model/placeholders.ts';
 import type { Step } from '../../model/runbook.ts';
 import type { Mismatch } from '../../model/verdict.ts';
 import type { Values } from '../../plan/walk/state.ts';
-import { listPlaceholders } from './captures.ts';
 import type { Paste } from './pasted-output.ts';
 
 type PiecesLine = Extract<TextLine, { kind: 'pieces' }>;

@@ -12,6 +12,7 @@ import { type Command, composeCommand, type Need } from './command.ts';
 import { haveSameElements, isAt, type WalkCursor } from './cursor.ts';
 import { findFlaw } from './flaw.ts';
 import { describeDialect, findParameter, listNeeds } from './needs.ts';
+import { assessStep, type Obstacle } from './obstacles.ts';
 import type { Replay } from './replay.ts';
 import { isDone, type LoggedVisit } from './visit.ts';
 
@@ -61,6 +62,17 @@ export function offerStep(
   return { cursor, needs: required, values, refusals, command: { ...command, text } };
 }
 
+/** Returns what stands between the offered steps and their start. A page knows no policy but its own attributes. */
+export function assessOffer(
+  replay: Replay,
+  file: string,
+  steps: readonly [Step, ...Step[]],
+  { cursor, command }: Offer,
+): readonly Obstacle[] {
+  const ruling = { needsSecondPerson: steps.some((step) => step.needsSecondPerson) };
+  return assessStep(replay, { file, steps, cursor }, { lacking: command.missing, ruling });
+}
+
 /** Returns the value of a variable, or its default. The element of a loop has a value only inside that loop. */
 function readValue(
   { name, list }: Need,
@@ -78,13 +90,14 @@ function findHazard(
   step: Step,
   { name, value }: { readonly name: string; readonly value: string },
 ): string | undefined {
-  if (replay.typed.has(`${name}=${value}`)) return undefined;
+  const isTyped = replay.typed.has(`${name}=${value}`);
   const parameter = findParameter(page, name);
-  if (parameter === undefined && replay.incident.values[name] === value) {
-    // A link has brought a value that a step would capture, so it must be of that type.
-    const [wanted] = allSteps(page).flatMap((each) => refuseCapture(each, name, value) ?? []);
+  if (parameter === undefined && (isTyped || replay.incident.values[name] === value)) {
+    // The reader or a link has given a value that a step would capture, so it must be of that type.
+    const wanted = refuseCapture(allSteps(page), name, value);
     if (wanted !== undefined) return `it must be ${wanted}`;
   }
+  if (isTyped) return undefined;
   const isCaptured = replay.visits.some(
     ({ entry }) => entry.kind === 'result' && entry.captured?.[name] === value,
   );

@@ -7,8 +7,10 @@ import type { PlacedStep } from '../../plan/walk/position.ts';
 import type { Values } from '../../plan/walk/state.ts';
 import type { WalkCursor } from './cursor.ts';
 import { findFlaw } from './flaw.ts';
-import { listFailuresBefore, listHolds } from './holds/holds.ts';
+import { listFailuresBefore } from './holds/holds.ts';
 import type { Hold } from './holds/way.ts';
+import { findHolds } from './obstacles.ts';
+import { assessOffer, offerStep } from './offer.ts';
 import type { Replay } from './replay.ts';
 import { isDone } from './visit.ts';
 
@@ -58,7 +60,10 @@ function findCalledProcedure(
 export function findHoldAhead(replay: Replay): Hold | undefined {
   const { cursor, visits } = replay;
   const { position, halt } = cursor;
-  if (position) return listHolds(replay, position.file, [position.step], cursor)[0];
+  if (position) {
+    const { file, step } = position;
+    return findHolds(assessOffer(replay, file, [step], offerStep(replay, file, [step])))[0];
+  }
   const last = visits.findLast(isDone);
   if (halt || last === undefined || replay.library.findUndone(last.file, last.step.id))
     return undefined;

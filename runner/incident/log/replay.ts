@@ -51,7 +51,12 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
     this.incident = incident;
     this.#isTrusted = first !== undefined;
     this.cursor = first ?? beginWalk(library, incident);
-    for (const entry of incident.entries) {
+    this.catchUp();
+  }
+
+  /** Replays the entries that the incident has got since the last time. */
+  catchUp(): void {
+    for (const entry of this.incident.entries.slice(this.#index)) {
       this.#takeEntry(entry);
       this.#index += 1;
     }
@@ -139,11 +144,23 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
     const step = this.library.findStep(file, entry.step);
     const isOutOfOrder = !isAt(this.cursor, file, entry.step);
     if (step === undefined || (isOutOfOrder && entry.file === undefined)) return;
-    if (entry.kind === 'result' && entry.isNote) return;
+    if (entry.kind === 'result' && entry.isNote) {
+      if (entry.outcome === 'fail') this.#takeLateFailure(entry, file);
+      return;
+    }
     if (this.#isUndoing && !this.library.findUndone(file, step.id)) return;
     if (isOfRunner(entry) && this.library.isTeardown(file, step))
       this.#takeTeardown(entry, file, step);
     else this.#visitStep(entry, { file, step, isOutOfOrder });
+  }
+
+  /** A background step has failed after it had passed. That leads nowhere, but it is the step's result now. */
+  #takeLateFailure(entry: EntryOf<'result'>, file: string): void {
+    const at = this.visits.findLastIndex(
+      (each) => each.file === file && each.step.id === entry.step,
+    );
+    const visit = this.visits[at];
+    if (visit && isDone(visit)) this.visits = this.visits.with(at, { ...visit, entry });
   }
 
   #visitStep(
@@ -215,6 +232,7 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
       row,
       captured,
       isRolledBack: isRolledBack([...this.visits, visit], visit),
+      replaced: Object.fromEntries(names.map((name) => [name, withShell.variables[name] ?? null])),
       undoValues: readUndoValues(withCaptures),
     });
     return { ...visit, variables, row: settleRow(before, step, { row, captured }) };

@@ -114,15 +114,16 @@ function describeWhere({ place = {} }: EntryOf<'copy'>): string {
   return Object.keys(place).length > 0 ? ` with ${listValues(place)}` : '';
 }
 
-function describeApproval({ by, alone }: Approval = { by: [] }): string {
-  const approved = by.length > 0 ? `. Approved by ${by.map(quoteCode).join(' and ')}` : '';
-  return alone === undefined
-    ? approved
-    : `${approved}. Without a second person: ${quoteCode(alone)}`;
+function describeApproval({ by, alone, despite = [] }: Approval = { by: [] }): string {
+  return [
+    by.length > 0 ? `. Approved by ${by.map(quoteCode).join(' and ')}` : '',
+    alone === undefined ? '' : `. Without a second person: ${quoteCode(alone)}`,
+    ...despite.map((text) => `. Went on despite this: ${quoteCode(text)}`),
+  ].join('');
 }
 
 /** Says how the steps stood that were holding this one, if a person has gone on against them. */
-function describeAgainst({ against }: EntryOf<'jump'>): string | undefined {
+function describeAgainst({ against, who }: EntryOf<'jump'>): string | undefined {
   const clauses = against?.map(({ step, reason }) => {
     const id = quoteCode(step);
     return {
@@ -133,7 +134,8 @@ function describeAgainst({ against }: EntryOf<'jump'>): string | undefined {
       'other-row': `the answer of ${id} led elsewhere`,
     }[reason];
   });
-  return clauses && `. Went on although ${clauses.join(', and ')}`;
+  const person = who === undefined ? 'Went' : `${quoteCode(who)} went`;
+  return clauses && `. ${person} on although ${clauses.join(', and ')}`;
 }
 
 function findLanguage(entry: EntryOf<'copy' | 'result'>): string {

@@ -4,6 +4,7 @@ import type { Change } from '../../model/change.ts';
 import type { Omission } from '../../model/report.ts';
 import { classOf, isChange } from '../../model/step-class.ts';
 import { assignedNames } from '../../model/step-variables.ts';
+import { noteAnswer } from './answers.ts';
 import {
   addChange,
   canUndo,
@@ -43,6 +44,8 @@ export interface StepResult {
   /** The index of the row to follow. Without one, the next step follows. */
   readonly row?: number | undefined;
   readonly captured?: Values | undefined;
+  /** The values that the step's captures had before it. Without them, a changed answer cannot bring them back. */
+  readonly replaced?: Bindings | undefined;
   /** Why the command gave no answer, if a row that says `Stop` has matched all the same. */
   readonly noAnswer?: string | undefined;
   /** The message with which the command has declined to act. */
@@ -143,6 +146,7 @@ function takeResult(draft: Draft, result: StepResult): void {
   else if (result.refusal !== undefined) stopAndPass(draft, 'escalation', result.refusal);
   else decide(draft, result);
   state.suspended = undefined;
+  state.isSought = undefined;
 }
 
 /** Notes which variables the current step has set, and keeps it for a later undo if it was a change. */
@@ -156,6 +160,7 @@ function noteStep(draft: Draft, result: StepResult): void {
   );
   if (handed.length > 0) state.assigned = [...state.assigned, ...handed];
   claim(draft, set);
+  if (result.replaced && !state.isStopped) noteAnswer(draft, captured, result.replaced);
   if (outcome === 'skip' || result.isRolledBack) return;
   if (classOf(step) !== 'read-only') state.changedAt = state.clock;
   if (!program.hasUndo || !isChange(step) || program.source.undoneSteps) return;

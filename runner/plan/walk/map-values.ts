@@ -24,11 +24,16 @@ export function mapState(state: WalkState, map: ValueMap): WalkState {
     })),
     loops: frame.loops.map((loop) => ({ ...loop, shadowed: mapBindings(loop.shadowed, map) })),
   });
-  const { stack, labels, pageUses, undo, suspended } = state;
+  const { stack, labels, answers, pageUses, undo, suspended } = state;
   return {
     ...state,
     stack: stack.map(mapFrame),
     labels: mapBindings(labels, map),
+    answers: answers?.map((answer) => ({
+      ...answer,
+      captured: mapBindings(answer.captured, map),
+      replaced: mapBindings(answer.replaced, map),
+    })),
     pageUses: pageUses.map((use) => ({ ...use, values: mapBindings(use.values, map) })),
     undo: undo && { ...undo, shadowed: mapBindings(undo.shadowed, map) },
     suspended: suspended && {

@@ -31,6 +31,7 @@ export function seekStep(draft: Draft, destination: Destination): void {
   if (depth < 0) callCourse(draft, destination);
   else returnTo(draft, depth);
   moveWithin(draft, destination.step);
+  state.isSought = true;
 }
 
 /** Stays at the step, but in the turn that has these elements. A loop that lacks its element is left as it is. */

@@ -24,6 +24,10 @@ export interface WalkState {
   pageUses: readonly PageUse[];
   /** The changes that have not been undone, oldest first. None are kept if no step has an undo. */
   changes: readonly Change[];
+  /** The answers to questions, and what steps that only read have captured since the first one, oldest first. */
+  answers?: readonly Answer[] | undefined;
+  /** A person has chosen to go to the current step. */
+  isSought?: true | undefined;
   undo?: UndoFrame | undefined;
   /** A procedure that was interrupted, while the step that led to it runs again. */
   suspended?: { readonly frames: readonly CallFrame[]; readonly values: Bindings } | undefined;
@@ -70,6 +74,15 @@ export interface RowFinding {
   readonly action: string;
   readonly captured: Bindings;
   readonly at: number;
+}
+
+export interface Answer {
+  readonly file: string;
+  readonly step: string;
+  readonly at: number;
+  readonly captured: Bindings;
+  /** The values that those variables had before. */
+  readonly replaced: Bindings;
 }
 
 export interface PageUse {

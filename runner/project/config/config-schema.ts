@@ -104,7 +104,7 @@ export const targetSchema = z.strictObject({
   labels: z
     .record(z.string().min(1), z.string())
     .describe(
-      "The labels of the alerts that are about it, such as `{ cluster: 'production' }`. Other alerts are not diagnosed on it. Default: all alerts are.",
+      "The labels of the alerts that are about it, such as `{ cluster: 'production' }`. No command takes an alert with another value, and a diagnosis none without the label. Default: all alerts are about it.",
     )
     .exactOptional(),
 });

@@ -6,13 +6,13 @@ import type { Program } from '../../plan/walk/program.ts';
 import { listStepsAhead } from '../../plan/walk/steps-ahead.ts';
 import { safeLine, safeLines } from '../../results/report/safe-lines.ts';
 import { decide, describeStep, type JudgedStep } from '../../run/consent.ts';
-import type { StepGate } from '../../run/context.ts';
+import type { StepVeto } from '../../run/context.ts';
 import type { GateVisit } from '../../run/gate-visit.ts';
 import type { Io } from '../../system/io.ts';
 import type { ResolvedTarget } from '../config/targets.ts';
 import { type Consent, canAsk, listSteps } from './enforce-policy.ts';
 
-export function policyGate(target: ResolvedTarget, consent: Consent, io: Io): StepGate {
+export function policyGate(target: ResolvedTarget, consent: Consent, io: Io): StepVeto {
   /** For each run, the steps that the person has agreed to, as they were shown. */
   const agreed = new WeakMap<Program, Set<string>>();
   return async (visit) => {

@@ -3,7 +3,7 @@
 import { resolve } from 'node:path';
 import type { Plan } from '../../model/plan.ts';
 import type { AllowedClass } from '../../model/policy.ts';
-import type { StepGate } from '../../run/context.ts';
+import type { StepVeto } from '../../run/context.ts';
 import { shellEnvironment } from '../../system/environment.ts';
 import { exitCodes } from '../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../system/io.ts';
@@ -47,7 +47,7 @@ export interface PreparedRuns {
   /** Environment variables of the shells. */
   readonly env: Readonly<Record<string, string>>;
   /** Applies the target's policy to the steps that a decision leads to. */
-  readonly gate?: StepGate;
+  readonly gate?: StepVeto;
 }
 
 /** Returns the exit code if nothing may run; the reason has been printed then. `before` may refuse the plans. */

@@ -9,6 +9,7 @@ import { count } from '../../results/report/format-time.ts';
 import type { Io } from '../../system/io.ts';
 import { readAlerts } from '../alerts/alert-labels.ts';
 import { agreedLabels, alertNotes } from '../alerts/alert-values.ts';
+import { refuseOtherSystem } from '../alerts/other-system.ts';
 import type { RunbookConfig } from '../config/runbook-config.ts';
 import type { ResolvedTarget } from '../config/targets.ts';
 import { awaitsTest } from '../pages/awaits-test.ts';
@@ -125,11 +126,13 @@ export function planningOptions(
   { target, io }: { readonly target: ResolvedTarget | undefined; readonly io: Io },
 ): PlanOptions {
   const runbooks = pages.map(({ runbook }) => runbook);
+  const alerts = alert === undefined ? undefined : readAlerts(alert, io);
+  refuseOtherSystem(alerts ?? [], target?.name, settings.config);
   return {
     given: param,
     seed,
     proofs: prove,
-    ...(alert !== undefined && agreedLabels(readAlerts(alert, io), runbooks, param)),
+    ...(alerts && agreedLabels(alerts, runbooks, param)),
     ...(rollback && { rollback }),
     secrets: [...(settings.config.secrets ?? []), ...(target?.secrets ?? [])],
     ...(settings.config.folder && { workingFolder: settings.config.folder }),

@@ -7,7 +7,7 @@ import type { Ahead, PageSession, StepAnswer } from './page-session.ts';
 
 export type ToolResult = readonly [text: string, data: Record<string, unknown>];
 
-export function describeAnswer(given: StepAnswer, { gate: { target } }: PageSession): ToolResult {
+export function describeAnswer(given: StepAnswer, { target }: PageSession): ToolResult {
   switch (given.kind) {
     case 'refused':
       return [
@@ -30,28 +30,39 @@ export function describeAnswer(given: StepAnswer, { gate: { target } }: PageSess
         `${given.news}\nNothing has run. If the step still makes sense, call \`run_step\` again.`,
         { state: 'new-shell', reason: given.news },
       ];
-    case 'needs-approval': {
-      const { command, warnings, task, first, choices } = given;
-      const person = first === undefined ? 'A person' : `${first} has approved it. A second person`;
-      const why =
-        task === undefined ? `This step may change \`${target}\`.` : describeTask(task, choices);
-      return [
-        [
-          `${why} ${person} has to run \`${command}\` at a terminal; then call \`run_step\` again. This call has run nothing.`,
-          ...warnings,
-        ].join('\n'),
-        {
-          state: 'needs-approval',
-          reason: why,
-          command,
-          warnings,
-          ...(task !== undefined && { by_hand: task }),
-        },
-      ];
-    }
+    case 'needs-approval':
+      return describeRequest(given, target);
     case 'ran':
       return describeRun(given);
   }
+}
+
+function describeRequest(
+  given: Extract<StepAnswer, { kind: 'needs-approval' }>,
+  target: string,
+): ToolResult {
+  const { command, warnings, cautions, advice, task, first, choices } = given;
+  const person = first === undefined ? 'A person' : `${first} has approved it. A second person`;
+  const what =
+    task === undefined ? `This step may change \`${target}\`.` : describeTask(task, choices);
+  const held = `This step is held, and only a person can override that. ${cautions.join('. ')}.`;
+  const why = cautions.length > 0 ? `${held} ${what}` : what;
+  return [
+    [
+      `${why} ${person} has to run \`${command}\` at a terminal; then call \`run_step\` again. This call has run nothing.`,
+      ...warnings,
+      ...advice,
+    ].join('\n'),
+    {
+      state: 'needs-approval',
+      reason: why,
+      command,
+      warnings,
+      ...(cautions.length > 0 && { held_by: cautions }),
+      ...(advice.length > 0 && { hint: advice.join('\n') }),
+      ...(task !== undefined && { by_hand: task }),
+    },
+  ];
 }
 
 function describeRun({

@@ -1,22 +1,20 @@
-// One run of a page that an assistant leads. The steps come as its decisions and loops say, in one shell; each runs when
-// the assistant names it, and everything goes into a journal like that of `runbook guide`.
+// One run of a page that an assistant leads. It turns each call into an action of the run, and each offer into data.
 
 import type { Engine } from '../../engine/engine.ts';
-import type { Operator, Orders } from '../../engine/lead.ts';
+import { type LedEnd, LedRun } from '../../engine/led-run.ts';
 import { UserError } from '../../errors.ts';
-import type { Briefer } from '../../incident/live/briefer.ts';
-import type { EarlyEnd, JournalRecorder } from '../../incident/live/journal/recorder.ts';
-import type { LiveRun } from '../../incident/live/live-run.ts';
-import { mayRequestUndo, undoesBeforeRetry } from '../../incident/live/undo-notes.ts';
-import type { RunEvent } from '../../model/event.ts';
+import type { Assessment } from '../../incident/live/clearance.ts';
+import { describeObstacle } from '../../incident/live/describe-obstacle.ts';
+import type { EarlyEnd } from '../../incident/live/journal/recorder.ts';
+import { isCaution } from '../../incident/log/obstacles.ts';
+import { fillIn } from '../../incident/screens/briefing.ts';
 import type { Plan } from '../../model/plan.ts';
-import type { Omission, RunbookReport, StepReport } from '../../model/report.ts';
-import type { Step } from '../../model/runbook.ts';
+import { isQuestion, listChoices } from '../../model/question.ts';
+import type { Omission, StepReport } from '../../model/report.ts';
 import { localTarget } from '../../project/config/targets.ts';
-import type { StepDecision, StepTurn } from '../../run/step-controller.ts';
+import type { StepTurn } from '../../run/step-controller.ts';
 import type { Io } from '../../system/io.ts';
 import { describeTurn, type NextStep } from './next-step.ts';
-import { type Held, StepGate } from './step-gate.ts';
 
 /** Where the run stands. */
 export interface Ahead {
@@ -44,20 +42,23 @@ export type StepAnswer =
   | { readonly kind: 'undo-first'; readonly ahead: Ahead }
   /** Nothing ran, because the assistant has to know this first. */
   | { readonly kind: 'new-shell'; readonly news: string }
-  | Held;
-
-interface Turn extends StepTurn {
-  readonly decide: (decision: StepDecision) => void;
-}
-
-interface SessionOf {
-  readonly plan: Plan;
-  readonly live: LiveRun;
-  /** Interrupts the run. */
-  readonly ended: AbortController;
-  /** Settles when the run has given up its lock. */
-  readonly aftermath: Promise<readonly string[]>;
-}
+  | { readonly kind: 'refused'; readonly reason: string }
+  /** A person has to run the command first. */
+  | {
+      readonly kind: 'needs-approval';
+      readonly command: string;
+      /** The person who has approved already, if the step needs a second one. */
+      readonly first: string | undefined;
+      readonly warnings: readonly string[];
+      /** What that person would have to override. */
+      readonly cautions: readonly string[];
+      /** How a person deals with an earlier run that has left this change. */
+      readonly advice: readonly string[];
+      /** What the person has to do before, for a step by hand. */
+      readonly task?: string;
+      /** The step is a question with these choices. */
+      readonly choices?: readonly string[];
+    };
 
 export interface StepCall {
   /** Aborts when the client cancels the call. */
@@ -66,197 +67,118 @@ export interface StepCall {
 }
 
 export class PageSession {
-  readonly journal: string;
-  readonly steps: readonly Step[];
-  readonly gate: StepGate;
+  readonly plan: Plan;
+  readonly target: string;
+  readonly led: LedRun;
   readonly warnings: readonly string[];
   /** Whether each step simply follows the one above it. */
   readonly #isStraight: boolean;
-  readonly #briefer: Briefer;
-  readonly #record: JournalRecorder;
-  readonly #ended: AbortController;
-  /** Settles with the last step, so that the answer to it does not wait for the chat. */
-  readonly #report = Promise.withResolvers<RunbookReport>();
-  /** The lock ends with the last step, because an assistant may never call `end_run`. */
-  readonly #aftermath: Promise<readonly string[]>;
-  /** The step that waits for the assistant; undefined after the last one. */
-  #turn: Promise<Turn | undefined>;
-  #offer: (turn: Turn | undefined) => void = () => undefined;
-  #lastRun: Turn | undefined;
   #work: Promise<unknown> | undefined;
-  #onAttempt: StepCall['onAttempt'] | undefined;
-  /** The step at which the run was ended, if any was left. */
-  #leftAt: string | undefined;
-  #wasInStep = false;
+  #isEnding = false;
 
   /** Throws a `UserError` if a colleague has the page. */
-  static start(engine: Engine, plan: Plan, io: Io): Promise<PageSession> {
-    const begun = Promise.withResolvers<PageSession>();
-    const ended = new AbortController();
-    let lines: readonly string[] | undefined;
-    const assistant: Operator = {
-      kind: 'assistant',
-      place: plan.target?.name ?? localTarget,
-      async begin(live) {
-        const session = new PageSession({ plan, live, ended, aftermath });
-        begun.resolve(session);
-        return session.#giveOrders();
-      },
-      onEnd(told) {
-        lines = told;
-      },
-    };
-    const signal = AbortSignal.any([io.signal, ended.signal]);
-    const done = engine.run(plan, assistant, { signal });
-    // A run that has failed still lists its changes, unless its end has failed too.
-    const aftermath = done.then(
-      () => lines ?? [],
-      (error: unknown) => lines ?? Promise.reject(error),
-    );
-    aftermath.catch(() => undefined);
-    done.catch((error: unknown) => {
-      begun.reject(error);
-      begun.promise.then(
-        (session) => session.#fail(error),
-        () => undefined,
-      );
-    });
-    return begun.promise;
+  static async start(engine: Engine, plan: Plan, { signal }: Io): Promise<PageSession> {
+    const place = plan.target?.name ?? localTarget;
+    const led = await LedRun.start(engine, { plan, changes: [], kind: 'assistant', place, signal });
+    return new PageSession(plan, place, led);
   }
 
-  private constructor({ plan, live, ended, aftermath }: SessionOf) {
-    const { steps, variables } = live;
-    this.#isStraight = !steps.some(({ decision, each, undo }) => decision ?? each ?? undo);
-    this.steps = steps;
-    this.journal = live.journal.path;
-    this.warnings = live.listWarnings();
-    this.gate = new StepGate({ plan, variables, approvals: live.approvals });
-    this.#briefer = live.briefer;
-    this.#record = live.recorder;
-    this.#turn = this.#awaitTurn();
-    this.#ended = ended;
-    this.#aftermath = aftermath;
-    // A failure shows at the next call.
-    this.#report.promise.catch(() => undefined);
-  }
-
-  #giveOrders(): Orders {
-    return {
-      emit: (event) => this.#onEvent(event),
-      decide: (turn) =>
-        new Promise((decide) => {
-          this.#briefer.noteVisit(turn);
-          if (this.#ended.signal.aborted) this.#stop({ ...turn, decide });
-          else this.#offer({ ...turn, decide });
-        }),
-      conclude: (report) => {
-        this.#report.resolve(report);
-        this.#offer(undefined);
-        const early = this.#wasInStep ? 'interrupted' : 'quit';
-        const how = this.#leftAt === undefined ? 'completed' : early;
-        return { how, step: this.#leftAt, early: this.#record.early };
-      },
-    };
-  }
-
-  #fail(error: unknown): void {
-    this.#report.reject(error);
-    this.#offer(undefined);
+  private constructor(plan: Plan, target: string, led: LedRun) {
+    this.plan = plan;
+    this.target = target;
+    this.led = led;
+    this.warnings = led.live.listWarnings();
+    this.#isStraight = !led.live.steps.some(({ decision, each, undo }) => decision ?? each ?? undo);
   }
 
   /** Runs the step if it is the next one. May be called again after a failure. */
   async run(name: string, { signal, onAttempt }: StepCall): Promise<StepAnswer> {
+    const { led } = this;
     return await this.#alone(async () => {
-      const turn = await this.#expect(name);
-      const { step } = turn;
-      if (step.skipReason !== undefined) {
-        const reason = step.skipReason;
-        return { kind: 'skipped', reason, ahead: await this.#skip(turn, reason) };
+      const { skipReason: reason } = (await this.#expect(name)).step;
+      if (reason !== undefined) {
+        await led.skip({ reason });
+        return { kind: 'skipped', reason, ahead: await this.ahead() };
       }
-      if (turn === this.#lastRun && undoesBeforeRetry(turn)) {
-        this.#record.pass(turn, { reason: 'To try again', request: 'retry' });
-        await this.#goOn(turn, { kind: 'go-on', request: 'retry' });
-        return { kind: 'undo-first', ahead: await this.ahead() };
-      }
-      const brief = await this.#briefer.brief(turn, true);
-      if (signal.aborted || this.#ended.signal.aborted)
+      if (await led.undoLastTry()) return { kind: 'undo-first', ahead: await this.ahead() };
+      const offer = await led.offer(true);
+      if (signal.aborted || this.#isEnding)
         throw new UserError('The call was canceled; nothing has run');
-      if (brief.news !== undefined && brief.isSurprising) {
-        await this.gate.withdraw();
-        return { kind: 'new-shell', news: brief.news };
-      }
-      const held = await this.gate.hold(turn, brief);
-      if (held.kind !== 'cleared') return held;
-      this.#onAttempt = onAttempt;
-      this.#lastRun = turn;
-      const { report, isShellLost } = await this.#record.run(turn, () =>
-        turn.run({ signal, reply: held.reply }),
-      );
-      if (report.outcome === 'pass') await this.#goOn(turn, { kind: 'go-on' });
+      const { news, isSurprising } = offer.brief;
+      if (news !== undefined && isSurprising) return { kind: 'new-shell', news };
+      if (offer.obstacles.length > 0) return await this.#describeObstacles(offer);
+      led.onEvent = (event) => {
+        if (event.kind === 'attempt-finished' && event.reason !== undefined)
+          onAttempt(`attempt ${event.attempt} failed`);
+      };
+      const { report, isShellLost } = await led.run(offer, { signal });
+      if (report.outcome === 'pass') await led.goOn();
       return { kind: 'ran', report, isShellLost, ahead: await this.ahead() };
     });
   }
 
   /** Leaves the step out, or leaves it behind after a failure. */
   async skip(name: string, reason: string): Promise<Ahead> {
-    return await this.#alone(async () => await this.#skip(await this.#expect(name), reason));
+    return await this.#alone(async () => {
+      await this.#expect(name);
+      await this.led.skip({ reason });
+      return await this.ahead();
+    });
   }
 
-  /** Makes the undos of the latest changes the next steps. The page ends after them. */
   async undo(reason: string): Promise<Ahead> {
+    const { led } = this;
     return await this.#alone(async () => {
-      const turn = await this.#turn;
-      if (turn === undefined || !mayRequestUndo(turn, turn === this.#lastRun))
+      await led.next();
+      if (!led.mayUndo)
         throw new UserError(
           'No change can be undone at this step',
-          `after \`end_run\`, a person can undo the whole run with \`runbook guide PAGE --undo --journal ${this.journal}\``,
+          `after \`end_run\`, a person can undo the whole run with \`runbook guide PAGE --undo --journal ${led.live.journal.path}\``,
         );
-      await this.gate.withdraw();
-      this.#record.pass(turn, { reason, request: 'undo' });
-      await this.#goOn(turn, { kind: 'go-on', request: 'undo' });
+      await led.undo(reason);
       return await this.ahead();
     });
   }
 
   async ahead(): Promise<Ahead> {
-    const turn = await this.#turn;
-    const leftOut = turn === undefined && (await this.#report.promise).leftOut;
-    const { early } = this.#record;
+    const { led } = this;
+    const turn = await led.next();
+    const leftOut = turn === undefined && (await led.report).leftOut;
+    const { early } = led.live.recorder;
     return {
       next: turn?.step.id ?? null,
-      ...(turn && !this.#isStraight && { step: describeTurn(turn, this.gate) }),
+      ...(turn && !this.#isStraight && { step: describeTurn(turn, this.plan) }),
       ...(early && { early }),
-      ...(turn && turn === this.#lastRun && mayRequestUndo(turn, true) && { canUndo: true }),
+      ...(led.hasTried && led.mayUndo && { canUndo: true }),
       ...(leftOut && { leftOut }),
     };
   }
 
-  /** Stops the step that is running, and runs no other, not even Teardown. Resolves to lines about what is in effect. */
-  async end(): Promise<readonly string[]> {
-    this.#wasInStep = this.#work !== undefined;
-    this.#ended.abort();
+  /** Stops the step that is running, and runs no other. */
+  async end(): Promise<LedEnd> {
+    this.#isEnding = true;
+    if (this.#work !== undefined) this.led.interrupt();
     await Promise.allSettled([this.#work]);
-    await this.gate.withdraw();
-    const turn = await this.#turn;
-    if (turn !== undefined) this.#stop(turn);
-    return await this.#aftermath;
+    return await this.led.end();
   }
 
-  #stop({ step, decide }: Turn): void {
-    this.#leftAt ??= step.id;
-    decide({ kind: 'stop', reason: 'The assistant ended the run' });
-  }
-
-  #onEvent(event: RunEvent): void {
-    if (event.kind === 'attempt-finished' && event.reason !== undefined)
-      this.#onAttempt?.(`attempt ${event.attempt} failed`);
-    if (event.kind === 'step-revised') this.#record.revise(event.report);
-  }
-
-  #awaitTurn(): Promise<Turn | undefined> {
-    return new Promise((resolve) => {
-      this.#offer = resolve;
-    });
+  /** An assistant removes no obstacle. It can only ask for a person. */
+  async #describeObstacles(offer: Assessment): Promise<StepAnswer> {
+    const { turn, brief, obstacles } = offer;
+    const final = obstacles.find(({ kind }) => kind === 'refusal' || kind === 'value');
+    if (final) return { kind: 'refused', reason: describeObstacle(final).join('. ') };
+    const { step, masker } = turn;
+    const { command, first } = await this.led.request(offer);
+    return {
+      kind: 'needs-approval',
+      command,
+      first,
+      warnings: brief.warnings,
+      cautions: obstacles.filter(isCaution).flatMap(describeObstacle),
+      advice: obstacles.flatMap((each) => (each.kind === 'leftover' ? each.commands : [])),
+      ...(step.isByHand && { task: masker.maskKnown(fillIn(step.code, brief.values)) }),
+      ...(isQuestion(step) && { choices: listChoices(step).map(({ label }) => label) }),
+    };
   }
 
   /** Two calls at once would run in an order that nobody chose. */
@@ -271,23 +193,10 @@ export class PageSession {
     }
   }
 
-  async #expect(name: string): Promise<Turn> {
-    const turn = await this.#turn;
+  async #expect(name: string): Promise<StepTurn> {
+    const turn = await this.led.next();
     if (turn?.step.id === name) return turn;
     const next = turn === undefined ? 'the page is done' : `the next step is \`${turn.step.id}\``;
     throw new UserError(`Unexpected step \`${name}\`: ${next}`);
-  }
-
-  async #skip(turn: Turn, reason: string): Promise<Ahead> {
-    await this.gate.withdraw();
-    this.#record.pass(turn, { reason });
-    await this.#goOn(turn, { kind: 'skip', reason });
-    return await this.ahead();
-  }
-
-  async #goOn(turn: Turn, decision: StepDecision): Promise<void> {
-    this.#turn = this.#awaitTurn();
-    turn.decide(decision);
-    await this.#turn;
   }
 }

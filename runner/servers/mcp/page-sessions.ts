@@ -6,6 +6,7 @@ import type { LiveOptions } from '../../incident/live/live-request.ts';
 import { refuseEmptyRollback } from '../../incident/live/rollback.ts';
 import { settleParameters } from '../../plan/parameters.ts';
 import { planRun } from '../../plan/plan-run.ts';
+import { refuseOtherSystem } from '../../project/alerts/other-system.ts';
 import type { ResolvedTarget } from '../../project/config/targets.ts';
 import { refuseShellSyntax } from '../../project/runs/plain-values.ts';
 import { refuseLabelsAsCode } from '../../project/runs/refuse-labels.ts';
@@ -63,6 +64,7 @@ export class PageSessions {
     const { runbook } = page;
     if (rollback) refuseEmptyRollback(runbook);
     refuseUndeclared([page], { param: parameters });
+    refuseOtherSystem([labels], this.#target?.name, opened.settings.config);
     const known = {
       ...planningOptions(opened, {}, { target: this.#target, io: this.#io }),
       given: { ...this.#secretsOf(declared), ...parameters },
@@ -101,11 +103,12 @@ export class PageSessions {
   async end(id: string): Promise<{ readonly journal: string; readonly aftermath: string }> {
     const session = this.get(id);
     this.#open.delete(id);
-    this.hasRefused ||= session.gate.hasRefused;
+    this.hasRefused ||= session.led.hasRefused;
     const ending = session.end();
     this.#ending.add(ending);
-    const lines = await ending.finally(() => this.#ending.delete(ending));
-    return { journal: session.journal, aftermath: lines.join('\n') };
+    const { teardown, aftermath } = await ending.finally(() => this.#ending.delete(ending));
+    const lines = teardown === undefined ? aftermath : [teardown, ...aftermath];
+    return { journal: session.led.live.journal.path, aftermath: lines.join('\n') };
   }
 
   /** The assistant is gone, so what its runs have left behind goes to the log of the server. */

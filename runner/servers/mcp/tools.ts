@@ -90,10 +90,10 @@ function addStarting(server: McpServer, { catalog, sessions }: ToolParts): void 
           labels,
           rollback,
         });
-        const steps = session.steps.map((each) => describeStep(each, session.gate));
+        const steps = session.led.live.steps.map((each) => describeStep(each, session.plan));
         const ahead = dataOf(await session.ahead());
         const warnings = session.warnings.length > 0 && { warnings: session.warnings };
-        const data = { run: id, target: session.gate.target, ...warnings, ...ahead, steps };
+        const data = { run: id, target: session.target, ...warnings, ...ahead, steps };
         return [JSON.stringify(data, null, 2), data];
       }),
   );
@@ -143,7 +143,8 @@ function addEnding(server: McpServer, { sessions }: ToolParts): void {
     'skip_step',
     {
       title: 'Skip the next step',
-      description: 'Skip the next step without running it, or after it has failed.',
+      description:
+        'Skip the next step without running it, or after it has failed. Later changes that depend on it are then held, and only a person can override that.',
       inputSchema: z.object({
         run,
         step,
@@ -161,7 +162,7 @@ function addEnding(server: McpServer, { sessions }: ToolParts): void {
     {
       title: 'End a run',
       description:
-        'End a run and its shell. A running step is stopped, and no further step runs, not even Teardown. The answer contains the path of its journal, the changes that are in effect, and the command with which a person takes them back.',
+        'End a run and its shell. A running step is stopped, and no further step runs, not even Teardown. The answer contains the path of its journal, the steps of Teardown that are left, the changes that are in effect, and the command with which a person takes them back.',
       inputSchema: z.object({ run }),
     },
     (given) =>

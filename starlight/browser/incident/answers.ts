@@ -5,6 +5,7 @@ import {
   findResult,
   findSuggestedChoice,
   hasFailed,
+  isAskedForEach,
   isDone,
   isQuestion,
   listQuestions,
@@ -151,11 +152,14 @@ function recordClick(view: StepView, place: Element, row: number | undefined): v
     if (row !== undefined && view.replay.cursor.position) void goToNext(session);
     else view.focusResult();
   };
+  const { variables, position } = view.offer.cursor;
+  const isAsked = isQuestion(steps[0]);
+  const takesLink = isAsked && !isAskedForEach(position?.rounds ?? {});
   const questions = listQuestions(view, row).map((name) => ({
     parameter: page.parameters.find((each) => each.name === name) ?? { name },
-    given: isQuestion(steps[0]) ? (page.link.values[name] ?? page.link.labels[name]) : undefined,
-    suggestion: view.offer.cursor.variables[name],
-    check: (value: string) => steps.flatMap((step) => refuseCapture(step, name, value) ?? [])[0],
+    given: takesLink ? (page.link.values[name] ?? page.link.labels[name]) : undefined,
+    suggestion: variables[name],
+    check: (value: string) => refuseCapture(steps, name, value, isAsked ? variables : undefined),
   }));
   const { entry } = findResult(view.replay, file, steps[0], view.offer) ?? {};
   const pasted =
@@ -165,6 +169,6 @@ function recordClick(view: StepView, place: Element, row: number | undefined): v
     return;
   }
   const form = createQuestions(questions, record);
-  form.prepend(t(isQuestion(steps[0]) ? 'answer.yours' : 'answer.ask'));
+  form.prepend(t(isAsked ? 'answer.yours' : 'answer.ask'));
   showQuestion(form, place);
 }

@@ -1,8 +1,9 @@
 // A step on the page, and what the incident offers for it.
 import {
+  assessOffer,
   type Block,
+  findHolds,
   type Hold,
-  listHolds,
   type Offer,
   offerStep,
   type Replay,
@@ -52,7 +53,7 @@ export class StepView implements Block {
 
   /** These steps hold this one back. It is offered if there are none. */
   get holds(): readonly Hold[] {
-    return listHolds(this.replay, this.file, this.steps, this.offer.cursor);
+    return findHolds(assessOffer(this.replay, this.file, this.steps, this.offer));
   }
 
   /** Already while the first value is typed: if the page moved when the field is left, that click would miss. */

@@ -1,4 +1,5 @@
 // Plays a recorded run with the browser's code, as a reader who only follows Next and pastes what the step has printed.
+import { listHolds } from '../../../runner/incident/log/holds/holds.ts';
 import {
   answerWithClick,
   answerWithOutput,
@@ -6,7 +7,6 @@ import {
   confirmOutput,
   type Entry,
   type Incident,
-  listHolds,
   offerStep,
   Replay,
   type SiteLibrary,

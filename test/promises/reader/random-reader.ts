@@ -1,5 +1,6 @@
 // A reader who begins as a recorded run does, and then acts at random. The model is asked after each action.
 import { createSeededRandom, type Random } from '../../../cluster/io/random.ts';
+import { listHolds } from '../../../runner/incident/log/holds/holds.ts';
 import {
   allSteps,
   answerWithClick,
@@ -15,7 +16,6 @@ import {
   type Hold,
   hasFailed,
   type Incident,
-  listHolds,
   listQuestions,
   omitSecrets,
   parseIncident,

@@ -203,7 +203,7 @@ describe('the guide', () => {
         table('`green` | Continue', '`red` | Stop: red') +
         check('health', 'fine'),
     );
-    const screen = await guide(folder, '', 's', 'in a hurry', 'done', '1');
+    const screen = await guide(folder, '', 's', 'in a hurry', 'anyway', 'done', '1');
     expect(screen).toMatch(/`look` failed.*when you have done it.*1 {2}green.*fine/s);
   });
 

@@ -131,11 +131,20 @@ describe('in the guide', () => {
     );
     const guide = await startGuide(folder);
     guide.type('\x03');
-    await guide.waitFor('Reason');
-    guide.type('Nobody answers at 3 a.m.\r');
+    await guide.waitFor('alone: REASON');
+    guide.type('alone: Nobody answers at 3 a.m.\r');
     expect([await guide.exit, effects()]).toEqual([0, ['wipe sdb']]);
     expect(await readPostMortem(folder)).toContain('second person: `Nobody answers at 3 a.m.`');
     expect(chat.texts).toContainEqual(expect.stringMatching(/without a second.*Nobody answers/s));
+  });
+
+  test('`q` after the wait quits, and is no reason to go on alone', async () => {
+    const { folder, effects } = await open(wipe);
+    const guide = await startGuide(folder);
+    guide.type('\x03');
+    await guide.waitFor('alone: REASON');
+    guide.type('q\r');
+    expect([await guide.exit, effects()]).toEqual([130, []]);
   });
 
   test('a policy can forbid going on alone', async () => {

@@ -200,3 +200,25 @@ test('an override is logged, and ends with another value or a new failure', asyn
   await reader.paste('plan', 'refused');
   expect(reader.holds('wipe')).toEqual(['plan failed']);
 });
+
+describe('in the log of a runner', () => {
+  const ofRunner = { kind: 'result', file: 'p.md', step: 'plan', source: 'runner' };
+  const readHolds = (...results: readonly object[]) => {
+    const reader = createReader([restore], { labels });
+    reader.click('archive');
+    reader.add(...results.map((result) => ({ ...ofRunner, ...result })));
+    return reader.holds('stop');
+  };
+
+  test('a skip leaves a failure as it is, but one of release 0.5.0 has accepted it', () => {
+    const failure = { outcome: 'fail' };
+    expect(readHolds(failure, { outcome: 'skip', isUnsettled: true })).toEqual(['plan failed']);
+    expect(readHolds(failure, { outcome: 'skip' })).toEqual([]);
+  });
+
+  test('a background step that fails after it has passed holds the changes below it', () => {
+    expect(readHolds({ outcome: 'pass' }, { outcome: 'fail', isNote: true })).toEqual([
+      'plan failed',
+    ]);
+  });
+});

@@ -2,13 +2,14 @@
 import {
   answerWithClick,
   answerWithOutput,
+  assessOffer,
   type Block,
   confirmOutput,
   createOverride,
   type Entry,
+  findHolds,
   findResult,
   type Incident,
-  listHolds,
   offerStep,
   parseIncident,
   Replay,
@@ -46,8 +47,8 @@ export function createReader(texts: readonly string[], start: Partial<Incident> 
       .map(({ file }) => ({ file, steps: [library.findStep(file, id)] }))
       .find(({ steps }) => steps[0]) as unknown as Block;
   const offer = (id: string) => offerStep(replay(), find(id).file, find(id).steps);
-  const findHolds = (id: string) =>
-    listHolds(replay(), find(id).file, find(id).steps, offer(id).cursor);
+  const listHolds = (id: string) =>
+    findHolds(assessOffer(replay(), find(id).file, find(id).steps, offer(id)));
   const add = (...entries: readonly object[]) =>
     incident.entries.push(...entries.map((entry) => ({ ...entry, at }) as Entry));
   return {
@@ -62,9 +63,9 @@ export function createReader(texts: readonly string[], start: Partial<Incident> 
     },
     hasResult: (id: string) =>
       findResult(replay(), find(id).file, find(id).steps[0], offer(id)) !== undefined,
-    holds: (id: string) => findHolds(id).map(({ step, reason }) => `${step.id} ${reason}`),
+    holds: (id: string) => listHolds(id).map(({ step, reason }) => `${step.id} ${reason}`),
     override: (id: string) =>
-      add(createOverride({ file: find(id).file, step: find(id).steps[0] }, findHolds(id))),
+      add(createOverride({ file: find(id).file, step: find(id).steps[0] }, listHolds(id))),
     type: (name: string, value: string, file = 'p.md') => add({ kind: 'value', file, name, value }),
     click: (id: string, row?: number, captured = {}) =>
       add(...answerWithClick(replay(), find(id), row, captured)),

@@ -2,7 +2,11 @@
 
 import { UserError } from '../../../errors.ts';
 import { answerRequest, readRequest } from '../../../incident/live/approvals/exchange.ts';
-import { type ApprovalRequest, parseRequestId } from '../../../incident/live/approvals/request.ts';
+import {
+  type ApprovalAnswer,
+  type ApprovalRequest,
+  parseRequestId,
+} from '../../../incident/live/approvals/request.ts';
 import { findLockHost } from '../../../incident/live/lock-host.ts';
 import { findPerson } from '../../../incident/live/witness.ts';
 import { briefingLines } from '../../../incident/screens/briefing.ts';
@@ -52,22 +56,41 @@ export async function approveCommand(
       '',
       ...notes,
       ...(notes.length === 0 ? [] : ['']),
-      choices
-        ? ''
-        : `Type \`${safeLine(target)}\` ${request.byHand ? 'when it is done' : 'to let it run once'}: `,
+      '',
     ].join('\n'),
   );
-  const filled = choices && (await readAnswer(choices, io));
-  const isGiven = choices ? filled : (await io.stdin.readLine(io.signal))?.trim() === target;
-  if (!isGiven) {
+  const answer = await readDecision(request, io);
+  if (answer === undefined) {
     await io.stderr.write(choices ? 'Not answered.\n' : 'Not approved.\n');
     return exitCodes.interrupted;
   }
-  await answerRequest(place, { who, filled });
+  await answerRequest(place, { who, ...answer });
   await io.stderr.write(
     `${choices ? 'Answered' : 'Approved'}. ${request.isAssistant ? 'Tell the assistant to continue' : 'The run goes on'}.\n`,
   );
   return exitCodes.pass;
+}
+
+/** Resolves to undefined if the person does not approve. */
+async function readDecision(
+  { cautions, choices, target, byHand }: ApprovalRequest,
+  io: Io,
+): Promise<Omit<ApprovalAnswer, 'who'> | undefined> {
+  const isTyped = async (word: string, when: string): Promise<boolean> => {
+    await io.stderr.write(`Type \`${safeLine(word)}\` ${when}: `);
+    return (await io.stdin.readLine(io.signal))?.trim() === word;
+  };
+  if (cautions.length > 0) {
+    const lines = cautions.map((text) => `! ${safeLine(text)}.\n`);
+    await io.stderr.write(`Do not run this yet:\n${lines.join('')}\n`);
+    if (!(await isTyped('anyway', 'to override what holds it'))) return undefined;
+  }
+  if (choices) {
+    const filled = await readAnswer(choices, io);
+    return filled && { overridden: cautions, filled };
+  }
+  const isGiven = await isTyped(target, byHand ? 'when it is done' : 'to let it run once');
+  return isGiven ? { overridden: cautions } : undefined;
 }
 
 function describeWish({ choices, byHand, class: stepClass }: ApprovalRequest): string {

@@ -20,7 +20,8 @@ import {
   isFile,
   openAlertPages,
 } from '../../../project/alerts/alert-page.ts';
-import { localTarget } from '../../../project/config/targets.ts';
+import { refuseOtherSystem } from '../../../project/alerts/other-system.ts';
+import { localTarget, resolveTarget } from '../../../project/config/targets.ts';
 import type { LoadedPage } from '../../../project/pages/load-pages.ts';
 import { type OpenedPages, onlyPage, openPages } from '../../../project/pages/open-pages.ts';
 import {
@@ -54,6 +55,7 @@ export async function guideCommand(
   if (await refusePage(opened, io)) return exitCodes.usage;
   const page = onlyPage(opened, path);
   const { runbook, fixture, library } = page;
+  refuseLinkOfOtherSystem(wanted, { ...placed, opened });
   const stated = given.param ?? {};
   const fromLink = Object.keys(values).filter((name) => stated[name] === undefined);
   const options = {
@@ -76,6 +78,17 @@ export async function guideCommand(
     await terminal.print('Nothing was run.\n');
     return exitCodes.interrupted;
   }
+}
+
+/** An alert's link has its labels in the query. */
+function refuseLinkOfOtherSystem(
+  wanted: string | undefined,
+  { target, opened }: Pick<GuideCommandOptions, 'target'> & { readonly opened: OpenedPages },
+): void {
+  const { config } = opened.settings;
+  const query = [...(URL.parse(wanted ?? '')?.searchParams ?? [])];
+  const alerts = query.map(([name, value]) => ({ [name]: value }));
+  refuseOtherSystem(alerts, resolveTarget(target, config)?.name, config);
 }
 
 /** A link that carries an incident goes on with it, unless its changes are to be undone. */

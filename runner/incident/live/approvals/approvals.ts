@@ -1,12 +1,13 @@
-// The approvals of one live run: it asks for one at a time, and each holds for one execution of one step.
+// What people say about the next step of a live run. It counts once, and only for the state that they were shown.
 import { readApprovalRules } from '../../../model/policy.ts';
+import type { Reply } from '../../../model/question.ts';
 import { describeClass } from '../../../model/step-class.ts';
 import { localTarget } from '../../../project/config/targets.ts';
-import { needsSecondPerson } from '../../../run/consent.ts';
 import type { StepVisit } from '../../../run/visit.ts';
 import { quoteWord } from '../../log/command.ts';
 import type { Approval } from '../../log/entries.ts';
 import type { Journal } from '../../log/journal.ts';
+import type { Granted } from '../../log/obstacles.ts';
 import { type Briefing, fillIn } from '../../screens/briefing.ts';
 import type { Announcer } from '../announcer.ts';
 import { readProgress } from '../journal/progress.ts';
@@ -14,7 +15,12 @@ import type { LiveRequest } from '../live-request.ts';
 import { findLockHost } from '../lock-host.ts';
 import type { Variables } from '../variables.ts';
 import { type PostedRequest, postRequest, validMinutes } from './exchange.ts';
-import { type ApprovalRequest, createRequestId, formatRequestId } from './request.ts';
+import {
+  type ApprovalAnswer,
+  type ApprovalRequest,
+  createRequestId,
+  formatRequestId,
+} from './request.ts';
 
 interface Parts {
   readonly variables: Variables;
@@ -25,16 +31,35 @@ interface Parts {
 export interface OpenRequest {
   /** What the approver has to run. */
   readonly command: string;
+  /** The person who has agreed already, if the request is for a second one. */
+  readonly first: string | undefined;
   readonly approval: PostedRequest['approval'];
   /** Resolves to the reason why the chat has not got the request, if there is one. */
   readonly chatProblem: Promise<string | undefined>;
 }
 
+interface Pending {
+  readonly request: OpenRequest;
+  readonly withdraw: () => Promise<void>;
+  readonly endsAt: number;
+  /** Absent: the request is still open. */
+  end?: { readonly answer: ApprovalAnswer | undefined };
+}
+
+/** All that people have said about the step. */
+interface Said extends Partial<Approval> {
+  readonly hasConsent?: true;
+  readonly hasSecondPerson?: true;
+  readonly reply?: Reply | undefined;
+}
+
 export class Approvals {
   readonly #request: LiveRequest;
   readonly #parts: Parts;
-  #posted: PostedRequest | undefined;
-  #granted: (Approval & { readonly step: StepVisit['step'] }) | undefined;
+  #pending: Pending | undefined;
+  /** The step and its values, as people have seen them. */
+  #state: string | undefined;
+  #said: Said = {};
 
   constructor(request: LiveRequest, parts: Parts) {
     this.#request = request;
@@ -50,27 +75,65 @@ export class Approvals {
     return readApprovalRules(this.#request.plan.target?.policy).breakGlass !== false;
   }
 
-  /** Teardown takes down what the run has set up, so it waits for nobody. */
-  needSecondPerson({ phase, step }: StepVisit): boolean {
-    return phase.kind === 'steps' && needsSecondPerson(step, this.#request.plan);
+  get granted(): Granted {
+    const { despite, hasConsent = false, hasSecondPerson = false } = this.#said;
+    return { isOverridden: despite !== undefined, hasConsent, hasSecondPerson };
   }
 
-  /** Replaces the open request. With `first`, it asks for a second person, and tells the chat. */
+  /** The answer to a question, if a person has given it at another terminal. */
+  get reply(): Reply | undefined {
+    return this.#said.reply;
+  }
+
+  get open(): OpenRequest | undefined {
+    return this.#pending?.request;
+  }
+
+  /** What was said about another state does not count. */
+  async bindTo(state: string): Promise<void> {
+    if (state !== this.#state) await this.withdraw();
+    this.#state = state;
+  }
+
+  /** Replaces the open request. Once the step has its consent, it asks for a second person, and tells the chat. */
   async ask(
     visit: StepVisit,
     briefing: Briefing,
-    { first, choices }: Pick<ApprovalRequest, 'first' | 'choices'>,
+    more: Pick<ApprovalRequest, 'choices' | 'cautions'>,
   ): Promise<OpenRequest> {
     const { plan, env, options, io } = this.#request;
-    await this.withdraw();
+    await this.cancelRequest();
+    const { hasConsent, by = [] } = this.#said;
+    const first = hasConsent && (by[0] ?? this.operator);
     const id = createRequestId(plan.target?.name ?? localTarget);
-    const place = { id, host: findLockHost(plan.target, env, io.cwd), signal: io.signal };
-    this.#posted = await postRequest(place, { ...this.#describe(visit, briefing), first, choices });
+    const address = { id, host: findLockHost(plan.target, env, io.cwd), signal: io.signal };
+    const posted = await postRequest(address, {
+      ...this.#describe(visit, briefing),
+      ...more,
+      first,
+    });
     const config = options.config === undefined ? '' : ` --config ${quoteWord(options.config)}`;
     const command = `runbook approve${config} ${quoteWord(formatRequestId(id))}`;
     const announcer = first === undefined ? undefined : this.#parts.announcer;
     const chatProblem = Promise.resolve(announcer?.announceRequest(visit.step, command));
-    return { command, approval: this.#posted.approval, chatProblem };
+    const approval = posted.approval.then((answer) => {
+      pending.end = { answer };
+      return answer;
+    });
+    const request = { command, first, approval, chatProblem };
+    const endsAt = Date.now() + validMinutes * 60_000;
+    const pending: Pending = { request, withdraw: posted.withdraw, endsAt };
+    this.#pending = pending;
+    return request;
+  }
+
+  /** Resolves to the answer to the open request, once. A request that has ended without one takes all consent with it. */
+  async takeAnswer(): Promise<ApprovalAnswer | undefined> {
+    const { end, endsAt = Number.POSITIVE_INFINITY } = this.#pending ?? {};
+    const answer = Date.now() < endsAt ? end?.answer : undefined;
+    if (answer !== undefined) await this.cancelRequest();
+    else if (end !== undefined) await this.withdraw();
+    return answer;
   }
 
   /** Returns the lines that tell the operator what the run waits for. The indented one must not be wrapped. */
@@ -86,37 +149,60 @@ export class Approvals {
     ];
   }
 
+  async cancelRequest(): Promise<void> {
+    const pending = this.#pending;
+    this.#pending = undefined;
+    await pending?.withdraw();
+  }
+
+  /** Forgets all that was said about the step. */
   async withdraw(): Promise<void> {
-    const posted = this.#posted;
-    this.#posted = undefined;
-    this.#granted = undefined;
-    await posted?.withdraw();
+    this.#said = {};
+    await this.cancelRequest();
   }
 
-  /** Lets the next execution of the step go ahead. */
-  grant({ step }: StepVisit, by: readonly string[]): void {
-    this.#granted = { step, by: [...by] };
+  /** The person who leads the run, or who has started it, agrees to the step. */
+  agree(): void {
+    this.#said = { ...this.#said, hasConsent: true };
   }
 
-  /** Lets the next execution of the step go ahead without its second person. */
-  async goAlone({ step }: StepVisit, reason: string): Promise<void> {
+  /** A person at another terminal gives the consent, or is the second person if the step has that already. */
+  approve(who: string, reply: Reply | undefined): void {
+    const { by = [], hasConsent } = this.#said;
+    const role = hasConsent
+      ? { hasSecondPerson: true as const }
+      : { hasConsent: true as const, reply };
+    this.#said = { ...this.#said, ...role, by: [...by, who] };
+  }
+
+  /** A person goes on despite what these sentences say. */
+  override(despite: readonly string[]): void {
+    if (despite.length > 0) this.#said = { ...this.#said, despite: [...despite] };
+  }
+
+  /** Resolves to whether the typed line lets the step go ahead without its second person. A slip of the hand cannot. */
+  async goAlone(typed: string): Promise<boolean> {
     if (!this.mayGoAlone) throw new Error('The policy lets nobody go on alone');
-    await this.withdraw();
-    this.#granted = { step, by: [], alone: this.#parts.variables.masker.mask(reason) };
+    const [, reason] = /^alone:\s*(\S.*)$/.exec(typed.trim()) ?? [];
+    if (reason === undefined) return false;
+    const alone = this.#parts.variables.masker.mask(reason);
+    this.#said = { ...this.#said, hasSecondPerson: true, alone };
+    await this.cancelRequest();
+    return true;
   }
 
-  /** Uses up what was granted for the step, for the journal. */
-  take(visit: StepVisit): Approval | undefined {
-    const granted = this.#granted?.step === visit.step ? this.#granted : undefined;
-    this.#granted = undefined;
-    if (granted === undefined && this.needSecondPerson(visit))
-      throw new Error(`Step \`${visit.step.id}\` was about to run without its second person`);
-    if (granted?.alone !== undefined)
-      this.#parts.announcer?.announceAlone(visit.step, granted.alone);
-    return granted && { by: granted.by, alone: granted.alone };
+  /** Uses up what was said about the step that is about to run, and returns it for the journal. */
+  take({ step }: StepVisit): Approval | undefined {
+    const { by, alone, despite } = this.#said;
+    this.#said = {};
+    if (alone !== undefined) this.#parts.announcer?.announceAlone(step, alone);
+    return (by ?? alone ?? despite) === undefined ? undefined : { by: by ?? [], alone, despite };
   }
 
-  #describe({ step, phase: { file }, elements }: StepVisit, briefing: Briefing): ApprovalRequest {
+  #describe(
+    { step, phase: { file }, elements }: StepVisit,
+    briefing: Briefing,
+  ): Omit<ApprovalRequest, 'cautions'> {
     const { plan } = this.#request;
     const { variables } = this.#parts;
     const { values, directory, place, above, warnings } = briefing;

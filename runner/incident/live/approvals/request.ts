@@ -37,10 +37,14 @@ export const requestSchema = z.object({
   place: z.record(z.string(), z.string()).optional(),
   above: z.array(z.string()).readonly(),
   warnings: z.array(z.string()).readonly(),
+  /** What holds the step back. An approval only counts if it overrides all of that. */
+  cautions: z.array(z.string()).readonly().default([]),
 });
 
 export const answerSchema = z.object({
   who: z.string(),
+  /** The cautions despite which the person has chosen to go on. */
+  overridden: z.array(z.string()).readonly().optional(),
   filled: z.object({ choice: z.int(), values: z.record(z.string(), z.string()) }).optional(),
 });
 

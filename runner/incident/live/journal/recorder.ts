@@ -11,8 +11,7 @@ import type { Halt } from '../../../plan/walk/draft.ts';
 import { mapBindings } from '../../../plan/walk/map-values.ts';
 import type { Destination } from '../../../plan/walk/seek.ts';
 import type { Values } from '../../../plan/walk/state.ts';
-import type { GateVisit } from '../../../run/gate-visit.ts';
-import type { Passing, RanStep, RecordedTurn, Recorder } from '../../../run/step-controller.ts';
+import type { Passing, RanStep, ReachedStep, Recorder } from '../../../run/step-controller.ts';
 import type { StepVisit } from '../../../run/visit.ts';
 import type { Approval, EntryOf } from '../../log/entries.ts';
 import { shortenOutput } from '../../screens/shorten.ts';
@@ -33,9 +32,8 @@ export interface RecorderParts extends UndoValuePlaces {
   readonly memory: Pick<RunMemory, 'markChange' | 'markResult'>;
   /** Is awaited before each step that may change something, and throws if it must not begin. */
   readonly beforeChange: (visit: StepVisit) => Promise<void>;
-  /** Uses up the approvals of a step that is about to run, and throws if it lacks one. */
+  /** Uses up the approvals of a step that is about to run. */
   readonly takeApproval: (visit: StepVisit) => Approval | undefined;
-  readonly findObjection: Recorder['findObjection'];
 }
 
 export class JournalRecorder implements Recorder {
@@ -53,12 +51,8 @@ export class JournalRecorder implements Recorder {
     this.#parts = parts;
   }
 
-  findObjection(visit: GateVisit): Promise<string | undefined> {
-    return this.#parts.findObjection(visit);
-  }
-
   /** The journal says that the step has begun before it does. */
-  async run<Ran extends RanStep>(turn: RecordedTurn, execute: () => Promise<Ran>): Promise<Ran> {
+  async run<Ran extends RanStep>(turn: ReachedStep, execute: () => Promise<Ran>): Promise<Ran> {
     const { variables, briefer, memory, beforeChange, takeApproval } = this.#parts;
     const { step } = turn;
     const approval = takeApproval(turn);
@@ -100,6 +94,7 @@ export class JournalRecorder implements Recorder {
       reason: variables.masker.mask(reason),
       row: chosen && describeWhen(chosen),
       request,
+      isUnsettled: (row ?? request) === undefined || undefined,
       captured: this.#show(captured),
       offersUndo: isLed || undefined,
     });
@@ -117,18 +112,7 @@ export class JournalRecorder implements Recorder {
 
   /** The user goes back to a question, to change its answer. */
   goBack({ file, step }: Destination): void {
-    this.#parts.journal.write({ kind: 'jump', file, step });
-  }
-
-  /** Returns whether the step has passed, in this run or in the one that it continues. */
-  hasPassed(file: string, { id }: Step): boolean {
-    return this.#parts.journal.entries.some(
-      (entry) =>
-        entry.kind === 'result' &&
-        entry.outcome === 'pass' &&
-        entry.file === file &&
-        entry.step === id,
-    );
+    this.#parts.journal.write({ kind: 'jump', file, step, changesAnswer: true });
   }
 
   readonly halt = ({ kind, reason, step, row }: Halt): void => {
@@ -182,7 +166,7 @@ export class JournalRecorder implements Recorder {
   }
 
   async #describeChange(
-    turn: RecordedTurn,
+    turn: ReachedStep,
     moment: 'before' | 'after',
     subject: Subject | undefined,
   ): Promise<Pick<Result, 'change' | 'undoes'>> {
@@ -206,7 +190,7 @@ export class JournalRecorder implements Recorder {
    * or if the walk cannot be replayed without it: as the list of a loop, or as the parameter of a procedure.
    */
   async #describeShell(
-    { step: { code }, walk: { program }, read }: RecordedTurn,
+    { step: { code }, walk: { program }, read }: ReachedStep,
     { changed, unknown = [] }: RanStep,
   ): Promise<Result['shell']> {
     const { functions = [], directory, variables: assigned = new Map() } = changed ?? {};

@@ -63,13 +63,28 @@ function readOuterValues({ state, variables }: WalkCursor): Values {
   );
 }
 
-/** Returns what a reader's browser would know from this journal. */
-export function replayJournal(
-  pages: PageLibrary,
-  plan: Plan,
-  journal: Journal,
-): Replay<PageLibrary> {
-  return replay(pages, createPageProgram(plan), journal, (_, value) => value ?? withheld);
+/** Follows a journal that is being written, and knows what a reader's browser would know from it. */
+export class JournalReplay {
+  readonly #pages: PageLibrary;
+  readonly #plan: Plan;
+  readonly #journal: Journal;
+  #replay: Replay<PageLibrary> | undefined;
+
+  constructor(pages: PageLibrary, plan: Plan, journal: Journal) {
+    this.#pages = pages;
+    this.#plan = plan;
+    this.#journal = journal;
+  }
+
+  read(): Replay<PageLibrary> {
+    const fill: Fill = (_, value) => value ?? withheld;
+    this.#replay ??= replay(this.#pages, createPageProgram(this.#plan), this.#journal, fill);
+    const { entries } = this.#replay.incident;
+    const added = this.#journal.entries.slice(entries.length);
+    entries.push(...added.map((entry) => fillEntry(entry, fill)));
+    this.#replay.catchUp();
+    return this.#replay;
+  }
 }
 
 export interface RestoredWalk extends Resumption {
@@ -148,25 +163,29 @@ function listOpening(pages: PageLibrary, plan: Plan, journal: Journal): readonly
   ];
 }
 
-/** `fill` returns the value to use for one that the journal has. Null says that it has none. */
+/** Returns the value to use for one that the journal has. Null says that it has none. */
+type Fill = (name: string, value: string | null) => string;
+
+function fillEntry(entry: Entry, fill: Fill): Entry {
+  const fillAll = (all: Resumption['bindings']): Values =>
+    Object.fromEntries(Object.entries(all).map(([name, value]) => [name, fill(name, value)]));
+  if (entry.kind === 'value') return { ...entry, value: fill(entry.name, entry.value) };
+  if (entry.kind !== 'result') return entry;
+  const { captured, shell } = entry;
+  return {
+    ...entry,
+    captured: captured && fillAll(captured),
+    shell: shell && { ...shell, variables: fillAll(shell.variables) },
+  };
+}
+
 function replay(
   pages: PageLibrary,
   program: Program,
   { start, entries: logged }: Journal,
-  fill: (name: string, value: string | null) => string,
+  fill: Fill,
 ): Replay<PageLibrary> {
-  const fillAll = (all: Resumption['bindings']): Values =>
-    Object.fromEntries(Object.entries(all).map(([name, value]) => [name, fill(name, value)]));
-  const entries = logged.map((entry): Entry => {
-    if (entry.kind === 'value') return { ...entry, value: fill(entry.name, entry.value) };
-    if (entry.kind !== 'result') return entry;
-    const { captured, shell } = entry;
-    return {
-      ...entry,
-      captured: captured && fillAll(captured),
-      shell: shell && { ...shell, variables: fillAll(shell.variables) },
-    };
-  });
+  const entries = logged.map((entry) => fillEntry(entry, fill));
   const values = readFirstValues({ entries });
   const state = createWalkState(program.source.steps[0]?.id, start.alert);
   const first = takeEvent({ program, state, variables: values }, { kind: 'start' });

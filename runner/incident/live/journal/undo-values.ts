@@ -3,7 +3,7 @@
 import { isHostTrouble } from '../../../errors.ts';
 import { decodeArray } from '../../../model/shell-array.ts';
 import type { Bindings, Values } from '../../../plan/walk/state.ts';
-import type { RecordedTurn } from '../../../run/step-controller.ts';
+import type { ReachedStep } from '../../../run/step-controller.ts';
 import type { Variables } from '../variables.ts';
 import type { PrivateValues } from './private-values.ts';
 import { type StepEntry, withheld } from './step-entries.ts';
@@ -23,7 +23,7 @@ export interface UndoValuePlaces {
 
 /** Before a change, this throws if a value cannot be saved. After it, the journal notes that the value is lost. */
 export async function saveUndoValues(
-  turn: RecordedTurn,
+  turn: ReachedStep,
   moment: 'before' | 'after',
   places: UndoValuePlaces,
 ): Promise<JournaledChange> {
@@ -78,7 +78,7 @@ function listSecrets(name: string, value: string, variables: Variables): readonl
 /** Returns false for a parameter or a variable of the environment, which the undo gets in the same way. */
 function isOfRun(
   [name, value]: readonly [string, string],
-  { walk, isOwn }: RecordedTurn,
+  { walk, isOwn }: ReachedStep,
   { env }: UndoValuePlaces,
 ): boolean {
   if (name === 'PWD') return true;

@@ -42,6 +42,7 @@ export function indexStandIns(
 function listEntrances({ library, visits, jumps }: History, file: string): readonly Entrance[] {
   const linked = jumps
     .filter((jump) => jump.file === file && jump.entry.against === undefined)
+    .filter(({ entry }) => !entry.changesAnswer)
     .filter(
       ({ entry, step }) =>
         entry.byName || step.remedy !== undefined || classOf(step) === 'read-only',

@@ -1,4 +1,4 @@
-// Decides from the whole log whether a change is offered. The browser and `guide` both ask here.
+// Finds in the whole log the steps that hold a change back.
 import { listSteps } from '../../../model/run-order.ts';
 import type { Step } from '../../../model/runbook.ts';
 import { classOf, isChange } from '../../../model/step-class.ts';
@@ -6,8 +6,8 @@ import { namesNeededBy } from '../../../model/step-variables.ts';
 import type { PlacedStep } from '../../../plan/walk/position.ts';
 import { haveSameElements, keepsValues, type WalkCursor } from '../cursor.ts';
 import type { EntryOf } from '../entries.ts';
+import { readStanding } from '../step-state.ts';
 import type { History } from '../visit.ts';
-import { findStanding } from './standing.ts';
 import { readPresentTurn } from './turns.ts';
 import { type Hold, Way } from './way.ts';
 
@@ -24,8 +24,9 @@ export function listHolds(
 ): readonly Hold[] {
   const [step] = steps;
   // Nothing holds an undo, which is in no section, or a step of Teardown.
-  const holdable = listSteps(history.library.getPage(file), 'setup', 'body');
-  if (!holdable.some(({ id }) => id === step.id) || !steps.some(isChange)) return [];
+  const page = history.library.pages.get(file);
+  if (page === undefined || !steps.some(isChange)) return [];
+  if (!listSteps(page, 'setup', 'body').some(({ id }) => id === step.id)) return [];
   const way = new Way(history, { file, step }, cursor);
   const failures = [...listFailuresOfCallers(history, file, cursor), ...way.listFailures()];
   const gaps = steps.some((each) => classOf(each) === 'destructive') ? way.listGaps() : [];
@@ -45,13 +46,9 @@ export function listFailuresBefore(
 }
 
 /** Returns whether the last output of the step has failed, so that *Done* or a row would contradict it. */
-export function hasFailed(
-  { visits }: History,
-  { file, step }: PlacedStep,
-  cursor: WalkCursor,
-): boolean {
-  const { entry } =
-    findStanding(visits, file, step, readPresentTurn(cursor, file, step))?.visit ?? {};
+export function hasFailed(history: History, placed: PlacedStep, cursor: WalkCursor): boolean {
+  const turn = readPresentTurn(cursor, placed.file, placed.step);
+  const { entry } = readStanding(history, placed, turn).visit ?? {};
   return entry?.kind === 'result' && entry.outcome === 'fail';
 }
 

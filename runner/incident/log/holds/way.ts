@@ -7,10 +7,10 @@ import { listCaptures } from '../../../plan/walk/program.ts';
 import type { Values } from '../../../plan/walk/state.ts';
 import { keepsValues, type WalkCursor } from '../cursor.ts';
 import type { HoldReason } from '../entries.ts';
-import type { History } from '../visit.ts';
+import { hasResult, readStanding, type Standing } from '../step-state.ts';
+import type { History, LoggedVisit } from '../visit.ts';
 import { indexStandIns, type StandIn } from './entrances.ts';
 import { PageGraph } from './page-graph.ts';
-import { findStanding, type Standing } from './standing.ts';
 import {
   listEndedLoops,
   listLoopSteps,
@@ -68,7 +68,7 @@ export class Way {
       );
     return [...this.#listEarlierTurns(), ...onWay].flatMap(({ step, elements }) => {
       const standing = this.#findStanding(step, elements);
-      if (standing?.state !== 'failed') return [];
+      if (standing.state !== 'failed') return [];
       return { file: this.#file, step, elements, reason: 'failed', at: standing.at } as const;
     });
   }
@@ -106,26 +106,27 @@ export class Way {
     const standing = this.#findStanding(step, readPresentTurn(this.#cursor, this.#file, step));
     const standIn = this.#findStandIn(step, standing);
     if (standIn) return standIn.next;
-    const row = standing?.visit.row;
+    const row = hasResult(standing) ? standing.visit?.row : undefined;
     return row === undefined ? undefined : this.#graph.findNext(step, row);
   }
 
   #findGap({ step, next }: Leg, elements: Values): Hold | undefined {
     const standing = this.#findStanding(step, elements);
-    const hold = { file: this.#file, step, elements, at: standing?.at ?? -1 };
+    const hold = { file: this.#file, step, elements, at: findResultAt(standing) };
     const standIn = this.#findStandIn(step, standing);
     if (standIn?.next.id === next.id && this.#hasSameValues(step, standIn)) return undefined;
-    if (standing === undefined || standIn) return { ...hold, reason: 'missing' };
-    if (standing.state !== 'passed') return { ...hold, reason: standing.state };
-    const values = this.#pickChangedValues(step, standing);
+    const { state, visit } = standing;
+    if (!hasResult(standing) || !visit || standIn) return { ...hold, reason: 'missing' };
+    if (state === 'failed' || state === 'open') return { ...hold, reason: state };
+    const values = this.#pickChangedValues(visit, standing.at);
     if (Object.keys(values).length > 0) return { ...hold, reason: 'other-values', values };
-    return this.#leadsElsewhere({ step, next }, standing)
+    return this.#leadsElsewhere({ step, next }, visit)
       ? { ...hold, reason: 'other-row' }
       : undefined;
   }
 
   /** The turns of a loop that is over may have taken different rows, so there it is enough that a row goes on. */
-  #leadsElsewhere({ step, next }: Leg, { visit: { row } }: Standing): boolean {
+  #leadsElsewhere({ step, next }: Leg, { row }: LoggedVisit): boolean {
     if (row === undefined) return false;
     if (listEndedLoops(this.#cursor, this.#file, step).length > 0)
       return step.decision?.rows[row]?.action !== 'continue';
@@ -133,9 +134,9 @@ export class Way {
   }
 
   /** An entrance stands in for a step until that has a later result. */
-  #findStandIn(step: Step, standing: Standing | undefined): StandIn | undefined {
+  #findStandIn(step: Step, standing: Standing): StandIn | undefined {
     const standIn = this.#standIns.get(step.id);
-    return standIn && standIn.at > (standing?.at ?? -1) ? standIn : undefined;
+    return standIn && standIn.at > findResultAt(standing) ? standIn : undefined;
   }
 
   /** A link need not bring every value, so the reader may add the others. */
@@ -143,11 +144,19 @@ export class Way {
     return keepsValues(variables, this.#cursor, this.#listComparedNames(step));
   }
 
-  #pickChangedValues(step: Step, { visit }: Standing): Values {
+  /** A value that a later command of the page has set in the runner's shell is no change of the subject. */
+  #pickChangedValues(visit: LoggedVisit, at: number): Values {
+    const { step } = visit;
+    const assigned = this.#history.visits
+      .slice(at + 1)
+      .flatMap(({ entry }) =>
+        Object.keys((entry.kind === 'result' && entry.shell?.variables) || {}),
+      );
     const needed = namesNeededBy(step);
     const captured = (visit.entry.kind === 'result' && visit.entry.captured) || {};
     const changed = this.#listComparedNames(step)
       .filter((name) => needed.includes(name) || name in captured)
+      .filter((name) => !assigned.includes(name))
       .map((name) => [name, visit.variables[name] ?? ''] as const)
       .filter(([name, value]) => value !== (this.#cursor.variables[name] ?? ''));
     return Object.fromEntries(changed);
@@ -158,7 +167,7 @@ export class Way {
    * them on the way: those that a later step sets, those of a loop that is over, and the goal's own elements.
    */
   #listComparedNames(step: Step): readonly string[] {
-    const steps = this.#legs.map((leg) => leg.step) ?? [];
+    const steps = this.#legs.map((leg) => leg.step);
     const later = steps.slice(steps.indexOf(step) + 1);
     const inLoops = listEndedLoops(this.#cursor, this.#file, step).flatMap((loop) =>
       listLoopSteps(this.#graph.page, loop),
@@ -194,7 +203,7 @@ export class Way {
   #listNeededTurns(step: Step): readonly Values[] {
     const turns = listTurns(this.#cursor, this.#file, step);
     if (!maySkipTurns(this.#cursor, this.#graph.page, step)) return turns;
-    const taken = turns.filter((turn) => this.#findStanding(step, turn));
+    const taken = turns.filter((turn) => hasResult(this.#findStanding(step, turn)));
     return taken.length > 0 ? taken : turns.slice(0, 1);
   }
 
@@ -218,7 +227,11 @@ export class Way {
     );
   }
 
-  #findStanding(step: Step, elements: Values): Standing | undefined {
-    return findStanding(this.#history.visits, this.#file, step, elements);
+  #findStanding(step: Step, elements: Values): Standing {
+    return readStanding(this.#history, { file: this.#file, step }, elements);
   }
+}
+
+function findResultAt(standing: Standing): number {
+  return hasResult(standing) ? standing.at : -1;
 }

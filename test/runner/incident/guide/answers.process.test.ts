@@ -113,8 +113,8 @@ describe('an answer', () => {
     screen.answer('q');
     expect(await screen.exit()).toBe(130);
     expect(storyOf(readJournal(folder)).slice(1)).toEqual([
-      'NODE=node-7 operator',
       'jump wipe-disk',
+      'NODE=node-7 operator',
       'run wipe-disk',
       'wipe-disk fail: Unexpected exit code `1`, expected `0`',
       'run wipe-disk',

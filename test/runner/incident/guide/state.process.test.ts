@@ -60,7 +60,7 @@ describe('a new shell', () => {
     const folder = await scratchFolder(livePage(steps));
     const screen = await answer(guide(folder), '', '', 's', 'too slow');
     await screen.waitFor('To run it, first set ZONE with `v`.');
-    expect(await finish(screen, 'v', 'ZONE=west', 'y')).not.toBe(0);
+    expect(await finish(screen, 'v', 'ZONE=west', 'anyway', 'y')).not.toBe(0);
     expect(screen.shown()).toContain('! Above this step, `slow`');
     expect(effectsIn(folder)).toBe('chosen west\n');
   });
@@ -135,7 +135,7 @@ describe('a resumed run', () => {
         ...(name === 'local' ? [] : ['--target', name, '--confirm', name]),
       ]);
       await screen.waitFor('This step already ran in this run');
-      expect(await finish(screen, 's', 'done by hand', 'y')).toBe(1);
+      expect(await finish(screen, 's', 'done by hand', 'anyway', 'y')).toBe(1);
       expect(effectsIn(folder)).toBe('remove tenant-42\n');
     },
   );

@@ -60,6 +60,10 @@ export async function approve(
 ): Promise<string> {
   const argv = [node, main, 'approve', requestOf(asked)];
   const person = openTerminal(argv, { cwd: folder, env: cliEnvironment });
+  if (asked.data['held_by']) {
+    await person.waitFor('override what holds it: ');
+    person.type('anyway\r');
+  }
   await person.waitFor(asked.data['by_hand'] ? 'when it is done: ' : 'let it run once: ');
   person.type(`${target}\r`);
   await person.exit;

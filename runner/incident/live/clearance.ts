@@ -1,0 +1,142 @@
+// Gathers the facts about the step that a live run has come to, asks `assessStep`, and takes what people say about its
+// obstacles. `run`, `guide` and `mcp` have no other way to a step's start.
+import { isUserError } from '../../errors.ts';
+import type { Leftover } from '../../model/leftover.ts';
+import { isQuestion } from '../../model/question.ts';
+import { describeRefusal, findStepAhead, needsSecondPerson } from '../../run/consent.ts';
+import type { ReachedStep } from '../../run/step-controller.ts';
+import { createOverride } from '../log/holds/holds.ts';
+import {
+  assessStep,
+  type Circumstances,
+  findHolds,
+  isCaution,
+  type Obstacle,
+  type Ruling,
+} from '../log/obstacles.ts';
+import type { Approvals, OpenRequest } from './approvals/approvals.ts';
+import type { ApprovalAnswer } from './approvals/request.ts';
+import type { Brief, Briefer } from './briefer.ts';
+import { describeObstacle } from './describe-obstacle.ts';
+import type { JournalWriter } from './journal/file.ts';
+import type { JournalReplay } from './journal/replay.ts';
+import type { LiveRequest } from './live-request.ts';
+import { createForm } from './question-form.ts';
+import type { Variables } from './variables.ts';
+
+export interface Assessment {
+  readonly turn: ReachedStep;
+  readonly brief: Brief;
+  readonly obstacles: readonly Obstacle[];
+  /** The policy refuses the step, or one that the run may need after it. */
+  readonly isRefused: boolean;
+}
+
+interface Parts {
+  readonly journal: JournalWriter;
+  readonly replay: JournalReplay;
+  readonly variables: Variables;
+  readonly briefer: Briefer;
+  readonly approvals: Approvals;
+  /** Throws a `UserError` if a colleague has the step's page. */
+  readonly findLeftover: (turn: ReachedStep) => Promise<Leftover | undefined>;
+}
+
+export class Clearance {
+  readonly #request: LiveRequest;
+  readonly #parts: Parts;
+
+  constructor(request: LiveRequest, parts: Parts) {
+    this.#request = request;
+    this.#parts = parts;
+  }
+
+  /** `probes`: asks the shell, instead of trusting what it said after the last step. */
+  async assess(turn: ReachedStep, probes: boolean): Promise<Assessment> {
+    const { briefer, approvals } = this.#parts;
+    const brief = await briefer.brief(turn, probes);
+    const ruling = await this.#consultPolicy(turn);
+    const facts = await this.#gather(turn, brief, ruling);
+    await approvals.bindTo(JSON.stringify([brief.state, facts.places, facts.leftover?.reason]));
+    const assess = (): Assessment => ({
+      turn,
+      brief,
+      obstacles: this.#listObstacles(turn, { ...facts, granted: approvals.granted }),
+      isRefused: ruling.refusal !== undefined,
+    });
+    const answer = await approvals.takeAnswer();
+    const problem = answer && (await this.#takeAnswer(assess(), answer));
+    if (problem === undefined) return assess();
+    return { ...assess(), brief: { ...brief, warnings: [...brief.warnings, problem] } };
+  }
+
+  /** A person goes on despite the cautions that they were shown. `who` names them, unless they lead the run. */
+  override({ turn, obstacles }: Assessment, who?: string): void {
+    const { journal, approvals } = this.#parts;
+    const holds = findHolds(obstacles);
+    if (holds.length > 0) journal.write({ ...createOverride(turn, holds), who });
+    const others = obstacles.filter(isCaution).filter(({ kind }) => kind !== 'hold');
+    approvals.override(others.flatMap(describeObstacle));
+  }
+
+  /** Asks a person at another terminal for the consent, or for the second person once that is given. */
+  async request({ turn, brief, obstacles }: Assessment): Promise<OpenRequest> {
+    const { approvals, variables } = this.#parts;
+    if (approvals.open !== undefined) return approvals.open;
+    const form = isQuestion(turn.step)
+      ? await createForm(turn, this.#request.plan, variables)
+      : undefined;
+    const cautions = obstacles.filter(isCaution).flatMap(describeObstacle);
+    return await approvals.ask(turn, brief, { choices: form?.choices, cautions });
+  }
+
+  /** Resolves to the reason why the answer to a question is none, if that is so. */
+  async #takeAnswer(assessment: Assessment, answer: ApprovalAnswer): Promise<string | undefined> {
+    const { approvals, variables } = this.#parts;
+    const { turn, obstacles } = assessment;
+    const cautions = obstacles.filter(isCaution).flatMap(describeObstacle);
+    if (!cautions.every((text) => answer.overridden?.includes(text))) return undefined;
+    const form = isQuestion(turn.step)
+      ? await createForm(turn, this.#request.plan, variables)
+      : undefined;
+    const reply = form?.read(answer.filled ?? { choice: -1, values: {} });
+    if (typeof reply === 'string') return variables.masker.mask(`${reply}.`);
+    this.override(assessment, answer.who);
+    approvals.approve(answer.who, reply);
+    return undefined;
+  }
+
+  #listObstacles({ file, step }: ReachedStep, circumstances: Circumstances): readonly Obstacle[] {
+    const replay = this.#parts.replay.read();
+    const cursor = replay.library.findStep(file, step.id)
+      ? replay.standAt(file, step)
+      : replay.cursor;
+    return assessStep(replay, { file, steps: [step], cursor }, circumstances);
+  }
+
+  /** Teardown takes down what the run has set up, so it waits for no colleague. */
+  async #consultPolicy(turn: ReachedStep): Promise<Ruling> {
+    const { plan, lead } = this.#request;
+    const { step, phase } = turn;
+    const refused = await findStepAhead(turn, plan, 'refuse');
+    return {
+      refusal: refused && describeRefusal(refused, plan, step, lead !== 'assistant'),
+      unconfirmed: await findStepAhead(turn, plan, 'confirm'),
+      needsSecondPerson: phase.kind === 'steps' && needsSecondPerson(step, plan),
+    };
+  }
+
+  async #gather(turn: ReachedStep, brief: Brief, ruling: Ruling): Promise<Circumstances> {
+    const { missing: lacking, place: now, recordedPlace: recorded } = brief;
+    const facts = { lacking, places: recorded && { recorded, now } };
+    const refusal = ruling.refusal ?? brief.obstacle;
+    if (refusal !== undefined) return { ...facts, ruling: { ...ruling, refusal } };
+    try {
+      return { ...facts, ruling, leftover: await this.#parts.findLeftover(turn) };
+    } catch (error) {
+      if (!isUserError(error)) throw error;
+      const locked = this.#parts.variables.masker.mask(`${error.message}; ${error.hint}`);
+      return { ...facts, ruling: { ...ruling, refusal: locked } };
+    }
+  }
+}
