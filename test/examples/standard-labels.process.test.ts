@@ -36,6 +36,7 @@ async function diagnose(page: string, labels: Labels, doctorSays: string) {
   const env = {
     NO_COLOR: '1',
     DOCTOR_SAYS: doctorSays,
+    RUNBOOK_LOCKS: join(folder, 'locks'),
     PROMETHEUS_URL: `http://${await listenOnLoopback(prometheus)}`,
     PATH: [bin, join(root, 'host/bin'), process.env['PATH']].join(delimiter),
   };

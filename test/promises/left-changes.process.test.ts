@@ -24,6 +24,9 @@ const change = effect('change') + fence('bash undo', 'echo undo >>effects');
 const verify = fence('bash name=verify risk=read-only', 'test -e healthy');
 const rollback = `## Rollback\n\n${effect('back')}`;
 const run = 'run a.md --target here';
+const fastClock = {
+  NODE_OPTIONS: `--import ${join(import.meta.dirname, '../support/fast-clock.ts')}`,
+};
 
 const guide = (folder: string, words: string) =>
   inFolder(folder, ['guide', '--yes-read-only', ...words.split(' ')], (prompt) =>
@@ -141,6 +144,17 @@ test('a mark has no value and no output, and only the values of the undo make an
   expect((await bob.runbook(call('db-south', 'huge'))).exitCode).toBe(0);
 });
 
+test('another list does not repeat the change of an element that both have', async () => {
+  const drain = fence('bash name=drain risk=mutating each=HOST', 'echo "$HOST" >>effects');
+  const { alice } = await checkOutTwice(
+    drain + verify,
+    '  parameters:\n    HOSTS: { description: The hosts., type: list, example: a }\n',
+  );
+  for (const hosts of ['a b', 'c b'])
+    await runCli(alice.folder, [...run.split(' '), '--param', `HOSTS=${hosts}`]);
+  expect(alice.effects()).toEqual(['a', 'b', 'c']);
+});
+
 test('a run that ends well leaves no mark', async () => {
   const { bob, marks } = await checkOutTwice(change + verify);
   for (const _ of ['first', 'second']) expect((await bob.runbook(run)).exitCode).toBe(0);
@@ -244,8 +258,7 @@ describe('journals', () => {
       numbered,
       '  parameters:\n    N: { description: A number., example: "1" }\n',
     );
-    const NODE_OPTIONS = `--import ${join(import.meta.dirname, '../support/fast-clock.ts')}`;
-    await runbook(`${run} --param N=1`, { NODE_OPTIONS });
+    await runbook(`${run} --param N=1`, fastClock);
     await runbook(`${run} --param N=2`);
     await guide(folder, 'a.md --target here --undo');
     expect(effects()).toEqual(['set 1', 'set 2', 'unset 2']);
@@ -276,8 +289,7 @@ test('a failure outranks a pass that was recorded while the clock was ahead', as
   const { folder, runbook } = await livePage(look, '', {
     'runbook.config.mjs': `export const config = { template: [], record: 'record.json', inputs: { files: ['a.md'] } };`,
   });
-  const NODE_OPTIONS = `--import ${join(import.meta.dirname, '../support/fast-clock.ts')}`;
-  await runbook('run a.md', { NODE_OPTIONS });
+  await startCli(folder, ['run', 'a.md'], { env: fastClock });
   await runbook('record');
   expect((await runbook('judge a.md')).exitCode).toBe(0);
   rmSync(join(folder, '.runbook'), { recursive: true });

@@ -52,7 +52,8 @@ async function openProject(body: string, target = 'here') {
   const project = await livePage(body, '', {
     kubeconfig: writeKubeConfig('production', { production, staging }),
     'package.json': '{}',
-    'cloud.sh': 'echo "$1 $(printenv AWS_PROFILE || echo none) $(printenv AWS_REGION || echo none)" >>effects',
+    'cloud.sh':
+      'echo "$1 $(printenv AWS_PROFILE || echo none) $(printenv AWS_REGION || echo none)" >>effects',
   });
   const { folder } = project;
   writeFileSync(join(folder, 'kubectl'), kubectl, { mode: 0o755 });

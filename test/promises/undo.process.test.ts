@@ -97,7 +97,7 @@ async function runUntilKilled(folder: string): Promise<string> {
   child.kill('SIGKILL');
   const { exitCode, stdout, stderr } = await ended;
   if (!existsSync(reached)) expect(exitCode, `${stdout}${stderr}`).toBe(0);
-  await expect.poll(() => readdirSync(join(folder, '.runbook/locks'))).toEqual([]);
+  await expect.poll(() => readdirSync(join(folder, '.runbook/locks')).join()).not.toMatch(/-lock/);
   return existsSync(reached) ? readFileSync(reached, 'utf8').trim() : 'end';
 }
 

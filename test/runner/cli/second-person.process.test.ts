@@ -75,7 +75,7 @@ test('a policy asks for each step of its class, and an approval holds once', asy
   expect(await approve(folder, first, 'bob')).toEqual([2, expect.stringContaining('no request')]);
   child.kill('SIGINT');
   expect([(await child).exitCode, effects()]).toEqual([130, ['pause', 'one']]);
-  expect(readdirSync(join(folder, '.runbook/locks'))).toEqual([]);
+  expect(readdirSync(join(folder, '.runbook/locks'))).toEqual([expect.stringMatching(/-mark\./)]);
 });
 
 test('a request that nobody answers ends after ten minutes, and the run stops', async () => {

@@ -1,5 +1,5 @@
 // The usual sample is a journal that release 0.3.0 has written: two of three turns of a remedy, with a resume between them.
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -49,3 +49,22 @@ test('a journal of 0.4.0 is undone with its array, and waits for the value that 
   expect(screen).toContain('`token`: its undo lacks `TOKEN`');
   expect(effects()).toEqual(['made-up-word', 'one line', 'two']);
 });
+
+test.each(['--undo', '--close'])(
+  'a failed run of 0.5.0 keeps its change from being repeated on its host, until `%s`',
+  async (option) => {
+    const { folder, runbook, effects } = await open('limit.md', 'journal-without-place.jsonl');
+    const journals = join(folder, '.runbook/journal');
+    mkdirSync(journals, { recursive: true });
+    renameSync(join(folder, 'old.jsonl'), join(journals, '20270110T020437Z-a.jsonl'));
+    writeFileSync(join(folder, 'healthy'), '');
+    const run = (host: string) => runbook(`run a.md --target here --param HOST=${host}`);
+    await run('b');
+    const { exitCode, stderr } = await run('a');
+    expect([exitCode, effects()]).toEqual([4, ['raise b']]);
+    const [, words = ''] = new RegExp(`runbook (guide .* ${option} .*)`).exec(stderr) ?? [];
+    await inFolder(folder, words.split(' '), () => 'y');
+    await run('a');
+    expect(effects()).toEqual(['raise b', ...(option === '--undo' ? ['lower a'] : []), 'raise a']);
+  },
+);

@@ -25,7 +25,10 @@ export async function readSubject(visit: ChangeVisit, variables: Variables): Pro
     ...walk.program.source.parameters,
     ...(procedure?.parameters ?? []).map(({ name }) => name),
   ];
-  const names = usedNames(step.undo ?? step).filter((name) => parameters.includes(name));
+  // Two lists that differ may still share an element.
+  const names = usedNames(step.undo ?? step).filter(
+    (name) => parameters.includes(name) && !walk.program.lists.has(name),
+  );
   const open = Object.entries({ ...(await read(names)), ...elements }).flatMap(([name, value]) =>
     value !== null && variables.shown(name, value) === value ? [[name, value] as const] : [],
   );

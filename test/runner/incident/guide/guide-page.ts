@@ -117,6 +117,7 @@ export function steady(text: string): string {
   return text
     .replaceAll(/\d+(?:\.\d)? (?:ms|s)\b/g, '0 ms')
     .replaceAll(/(?<= at )\d{4}-[\d-]+T[\d:]+Z/g, '2026-01-05T03:12:05Z')
+    .replaceAll(/(?<=--close )\w+/g, '3f9c0a71d2b8')
     .replaceAll(/\d{8}T\d{6}Z/g, '20260105T031205Z');
 }
 

@@ -93,11 +93,7 @@ describe('a whole guided run', () => {
     screen.answer('');
     expect(await screen.exit()).toBe(1);
     expect(steady(screen.visible())).toMatchInlineSnapshot(`
-      "
-        expects
-          <$NODE> has a new disk
-
-        NODE=node-7
+      "  NODE=node-7
       ! Above this step, \`wipe-disk\` failed: Unexpected exit code \`1\`, expected \`0\`
       (reason given: mounted by hand | later).
 
@@ -115,6 +111,10 @@ describe('a whole guided run', () => {
       2 changes are in effect:
       • \`wipe-disk\` (begun, but did not succeed) has no \`undo\` block
       • \`stop-node\` has no \`undo\` block
+
+      No new run repeats these changes unasked. To keep them, and close this run:
+
+          runbook guide disk.md --close 3f9c0a71d2b8
       exit 1"
     `);
     expect(storyOf(readJournal(folder))).toEqual([
@@ -170,7 +170,7 @@ describe('a whole guided run', () => {
         \`\`\`text
         node-7 has a new disk
         \`\`\`
-      - TIME The run in a terminal has ended: completed
+      - TIME The run in a terminal has ended: reached the end, but 1 step did not pass
       "
     `);
   });
