@@ -68,11 +68,15 @@ export function runbooksIntegration(options: Options, site: Site): AstroIntegrat
           },
         });
       },
+      'astro:config:done': ({ config }) => {
+        // In this hook, Starlight only runs Pagefind, whose files postbuild/search.ts would replace.
+        const starlight = config.integrations.find(({ name }) => name === '@astrojs/starlight');
+        if (options.search) delete starlight?.hooks['astro:build:done'];
+      },
       'astro:server:setup': ({ server }) => {
         showMistakes(server, site);
         reloadOnChanges(server, site, results);
       },
-      // Starlight puts the integrations of plugins after itself, so its Pagefind has finished.
       'astro:build:done': ({ dir }) => finishSite(fileURLToPath(dir), site, options),
     },
   };

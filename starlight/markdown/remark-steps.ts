@@ -1,5 +1,6 @@
 // Renders the steps of a runbook. The runner's parser determines steps and expectations; this plugin only finds their
 // fences by line number.
+import { isUtf8 } from 'node:buffer';
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import type { Code, Nodes, Parent, Root } from 'mdast';
@@ -11,6 +12,7 @@ import {
   isQuestion,
   parseRunbook,
   type Runbook,
+  readParsed,
   type Step,
   withClients,
 } from '../../runner/index.ts';
@@ -98,20 +100,21 @@ interface Page {
 function readPage(file: VFile, clients: Clients | undefined): Page | undefined {
   if (file.path.endsWith('.mdx')) return undefined;
   const bytes = readFileSync(file.path);
-  const { runbook, diagnostics } = parseRunbook({
-    path: relative(process.cwd(), file.path),
-    text: bytes,
-  });
+  const path = relative(process.cwd(), file.path);
+  // The check of the alerts' links has parsed the same text. Only the bytes show where a file is damaged.
+  const { runbook, diagnostics } = isUtf8(bytes)
+    ? readParsed(path, bytes.toString())
+    : parseRunbook({ path, text: bytes });
   const errors = diagnostics.filter((diagnostic) => diagnostic.severity === 'error');
   if (errors.length > 0) {
     const lines = errors.map(
-      ({ file, span, message }) => `${file}:${span.line}:${span.column} ${message}`,
+      ({ span, message }) => `${path}:${span.line}:${span.column} ${message}`,
     );
     throw new Error(lines.join('\n'));
   }
   if (runbook.runbook === undefined) return undefined;
   return {
-    runbook: withClients(runbook, clients),
+    runbook: withClients({ ...runbook, file: path }, clients),
     linesBefore: linesAbove(bytes.toString(), String(file)),
   };
 }

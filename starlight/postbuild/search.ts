@@ -19,7 +19,7 @@ export async function writeSearch(
   search: NonNullable<Options['search']>,
 ): Promise<readonly SearchedPage[]> {
   const folder = join(site, 'pagefind');
-  await rewritePagefindFiles(site, folder);
+  await writePagefindFiles(site, folder);
   const pages = addPhrases(await readPages(join(folder, 'fragment')), search.phrases?.() ?? {});
   await writeFile(join(folder, 'ranking.json'), JSON.stringify(buildIndex(pages)));
   await rename(join(folder, 'pagefind.js'), join(folder, original));
@@ -36,9 +36,9 @@ export async function writeSearch(
 
 /**
  * Starlight ends Pagefind as soon as it has answered, and a file that it was still writing stays cut off: a site
- * without a search. So the files are made once more, and written here.
+ * without a search. So the files are made and written here.
  */
-async function rewritePagefindFiles(site: string, folder: string): Promise<void> {
+async function writePagefindFiles(site: string, folder: string): Promise<void> {
   try {
     const { index, errors } = await createIndex();
     const added = await index?.addDirectory({ path: site });

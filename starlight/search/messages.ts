@@ -18,15 +18,21 @@ const pagesMax = 3;
 export function indexMessages(messages: MessageIndex, pages: readonly Page[]): MessageIndex {
   const runbooks = pages
     .filter(({ filters }) => 'risk' in filters)
-    .map(({ url, text, keywords }) => ({ url, text: phraseForm(`${text} ${keywords}`) }));
+    .map(({ url, text, keywords }) => ({ url, text: phraseForm(`${text} ${keywords}`) }))
+    .map((page) => ({ ...page, words: new Set(page.text.split(' ')) }));
+  /** Most pages lack a word of the phrase, which is much quicker to see. */
+  const listQuoting = (phrase: string): readonly string[] => {
+    const own = phrase.split(' ');
+    return runbooks
+      .filter(({ words, text }) => own.every((word) => words.has(word)) && text.includes(phrase))
+      .map(({ url }) => url);
+  };
   const found = new Map<string, Set<string>>();
   for (const [url, texts] of Object.entries(messages)) {
     if (!pages.some((page) => page.url === url))
       throw new Error(`\`search.messages\` names \`${url}\`, which is not a page`);
     for (const phrase of texts.map(phraseForm).filter(isTelling)) {
-      const quoting = isCode(phrase)
-        ? []
-        : runbooks.filter(({ text }) => text.includes(phrase)).map((page) => page.url);
+      const quoting = isCode(phrase) ? [] : listQuoting(phrase);
       found.set(phrase, new Set([...(found.get(phrase) ?? []), ...quoting, url]));
     }
   }

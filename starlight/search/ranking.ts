@@ -79,7 +79,14 @@ const options: Options<SearchedPage> = {
 };
 
 export function buildIndex(pages: readonly SearchedPage[]): SearchIndex {
-  const index = new MiniSearch(options);
+  // Most words come up hundreds of times, and the stemmer is slow.
+  const forms = new Map<string, string>();
+  const processTerm = (word: string): string => {
+    const form = forms.get(word) ?? wordForm(word);
+    forms.set(word, form);
+    return form;
+  };
+  const index = new MiniSearch({ ...options, processTerm });
   index.addAll(pages);
   return index;
 }

@@ -3,7 +3,7 @@
 import { resolve } from 'node:path';
 import type { Runbook } from '../../model/runbook.ts';
 import { parseMarkdown } from '../../page/parse/markdown.ts';
-import { parseRunbook } from '../../page/parse/parse-runbook.ts';
+import { type ParsedRunbook, parseRunbook } from '../../page/parse/parse-runbook.ts';
 import { readPlainText } from '../../page/parse/plain-text.ts';
 import { readReferences } from '../../page/parse/references.ts';
 import { readSnippets } from '../../page/parse/snippets.ts';
@@ -12,11 +12,13 @@ import { openPageCache } from './page-cache.ts';
 
 type Reader<Value> = (file: string, text: string) => Value;
 
-/** Returns the runbook of a page that is only referred to, so it is neither checked nor ready to run. */
-export const readUnchecked: Reader<Runbook> = cacheReader(
-  'unchecked',
-  (path, text) => parseRunbook({ path, text }).runbook,
+/** Returns what the parser makes of a page, which it names by its absolute path. */
+export const readParsed: Reader<ParsedRunbook> = cacheReader('parsed', (path, text) =>
+  parseRunbook({ path, text }),
 );
+
+/** Returns the runbook of a page that is only referred to, so it is neither checked nor ready to run. */
+export const readUnchecked: Reader<Runbook> = (file, text) => readParsed(file, text).runbook;
 
 /** Returns the links, anchors and shared sections of a page, its commands, and the text that no run executes. */
 export const readProse = cacheReader('prose', (_, text) => {
