@@ -18,21 +18,21 @@ async function runTests(options: Options): Promise<Count> {
 
 async function runParts(options: Options): Promise<Count> {
   const choices = await choose(options);
-  const needsSite = options.size === 'check' && needsSiteBuild(choices.flatMap(({ ids }) => ids));
   console.log(`Testing with seed ${options.seed}; the whole output is in ${logFolder}/`);
 
   const needsHosts = choices.some(({ part }) => part.usesHosts);
   if (needsHosts) await preparePackage();
   // The image is built on one core, so the checks run beside it.
   const hosts = needsHosts ? prepareHosts() : undefined;
+  // Astro's check then need not render the pages again. The full run builds last, to show the record of its scenarios.
+  if (options.size === 'check' && needsSiteBuild(choices.flatMap(({ ids }) => ids))) {
+    console.log('Building the site for the browser tests');
+    await buildSite();
+  }
 
   const counts: Count[] = [];
   for (const choice of choices) {
     if (choice.part.usesHosts) await hosts;
-    // The build uses the core that other parts leave idle. Astro's check cannot run beside it, and the site shows the
-    // record that runbooks write. For that reason, the full run builds last.
-    const isInTheWay = choice.ids.includes('types of the site') || choice.part.name === 'runbooks';
-    if (needsSite && !isInTheWay) void buildSite();
     counts.push(await runPart(choice, options));
   }
   return addCounts(counts);

@@ -1,6 +1,6 @@
 // Chooses the checks, test files and scenarios that a command line asks for.
 import { pageChecks } from './checks.ts';
-import { matchesFilters } from './files.ts';
+import { isExhaustive, matchesFilters } from './files.ts';
 import type { Options } from './options.ts';
 import { fullParts, type Part, partsOfCheck, quickParts } from './parts.ts';
 
@@ -33,12 +33,16 @@ async function chooseForCheck(part: Part, options: Options): Promise<readonly st
   const { parts, filters } = options;
   if (filters.length > 0) return await chooseByFilters(part, filters);
   if (parts !== undefined && !parts.includes(part.name)) return [];
-  return await part.list();
+  return await listForCheck(part);
 }
 
 async function chooseByFilters(part: Part, filters: readonly string[]): Promise<readonly string[]> {
   if (part.name === 'checks') return filters.includes('pages') ? pageChecks : [];
   const paths = filters.filter((filter) => filter !== 'pages');
   if (paths.length === 0) return [];
-  return (await part.list()).filter((file) => matchesFilters(file, paths));
+  return (await listForCheck(part)).filter((file) => matchesFilters(file, paths));
+}
+
+async function listForCheck(part: Part): Promise<readonly string[]> {
+  return (await part.list()).filter((id) => part.isByName || !isExhaustive(id));
 }

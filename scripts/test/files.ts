@@ -1,5 +1,5 @@
 // Lists the test files, and matches paths against patterns and filters.
-import { globSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { execa } from 'execa';
 
@@ -27,6 +27,11 @@ export async function listVitestFiles(projects: readonly string[]): Promise<read
 /** Playwright cannot list them before the site is built. */
 export function listBrowserFiles(): readonly string[] {
   return globSync('test/**/*.e2e.ts').sort();
+}
+
+/** Whether all its tests have the tag `full`. Vitest would load such a file only to skip them. */
+export function isExhaustive(file: string): boolean {
+  return /^\/\/ @module-tag full$/m.test(readFileSync(file, 'utf8'));
 }
 
 /** Without filters, everything matches. */

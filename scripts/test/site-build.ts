@@ -12,7 +12,7 @@ export const siteUrl = new URL(docsUrl).origin;
 
 let building: Promise<Count | undefined> | undefined;
 
-/** Resolves to the failure, if there is one. All callers in a process share one build, so it can be started early. */
+/** Resolves to the failure, if there is one. All callers in a process share one build, so it can be made early. */
 export function buildSite(): Promise<Count | undefined> {
   building ??= build();
   return building;

@@ -1,3 +1,4 @@
+// @module-tag full
 // deployments/compose.yaml with Podman and docker-compose, but for the services that have no image here.
 import { expect, onTestFinished, test } from 'vitest';
 import { whyNoContainers } from '../../lab/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag full
 // The builds of one checkout share Podman's store.
 import { expect, onTestFinished, test } from 'vitest';
 import { whyNoContainers } from '../../lab/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag full
 // `runbook-lab container` as an ordinary user, with Debian's Docker and with Podman without root.
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { needsMachines } from '../ops/support/machines.ts';

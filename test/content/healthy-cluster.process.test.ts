@@ -1,3 +1,4 @@
+// @module-tag full
 // Every page, run on a target that has no policy and no fault: it may fail or be refused, and must do no harm.
 // On machines only, because pages install and remove things on the operator's host as well.
 import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';

@@ -1,3 +1,4 @@
+// @module-tag full
 // Pages that install something, on whole machines: what they leave is what every other page finds, and schedules go on.
 import { cp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

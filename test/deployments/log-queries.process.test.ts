@@ -1,3 +1,4 @@
+// @module-tag full
 // The shipped LogQL queries, evaluated by Loki's own engine on what a cluster has really logged.
 import { globSync, readFileSync } from 'node:fs';
 import { execa } from 'execa';

@@ -1,5 +1,4 @@
-// @module-tag full
-// `.ci/run` runs this file too.
+// One scenario of the etcd example. `etcd.process.test.ts` runs all of them.
 import { expect, test } from 'vitest';
 import { needsMachines } from '../ops/support/machines.ts';
 import { teamFolder } from './team-folder.ts';

@@ -1,3 +1,4 @@
+// @module-tag full
 // Causes among 50 harmless changes on each of three lived-in machines. They follow each other, so records pile up.
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { ShownChange } from '../../host/compare/show.ts';

@@ -1,3 +1,4 @@
+// @module-tag full
 // `runbook-doctor` and `runbook-changes` on nginx and PostgreSQL as Debian ships them.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

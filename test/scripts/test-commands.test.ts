@@ -39,6 +39,12 @@ test('`npm test` has tests of every part, all of which `npm run check` has too',
   expect(await listChosen('--check')).toEqual(expect.arrayContaining(quick));
 });
 
+test('`npm run check` does not load a file whose tests are all exhaustive', async () => {
+  const file = 'test/examples/etcd.process.test.ts';
+  expect(await listChosen('--check', file)).toEqual([]);
+  expect(await listChosen('--full', file)).toEqual([file]);
+});
+
 test('the output ends with the five slowest files, and then the figures', () => {
   const counts = [3, 9, 1, 4, 20, 6].map((seconds) =>
     countResult(

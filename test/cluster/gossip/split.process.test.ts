@@ -1,3 +1,4 @@
+// @module-tag full
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { endpoints, type ResponseOf } from '../../../cluster/contract.ts';
 import { waitUntil } from '../../../scripts/processes/wait-until.ts';

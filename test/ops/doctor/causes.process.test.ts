@@ -1,3 +1,4 @@
+// @module-tag full
 // Every code of `doctor`, from a cause on real machines. The causes of a cluster follow each other, and each expects the
 // whole report, so that it also shows that the one before has left nothing.
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';

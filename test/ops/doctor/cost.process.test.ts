@@ -1,3 +1,4 @@
+// @module-tag full
 // What looks cost a host, counted on machines.
 import { expect, onTestFinished, test } from 'vitest';
 import { needsMachines } from '../support/machines.ts';
