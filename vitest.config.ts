@@ -26,6 +26,14 @@ const quickProcessTests = [
   'test/runner/servers/mcp/decisions.process.test.ts',
   'test/cluster/node/failover.process.test.ts',
 ];
+/**
+ * Each gets a new worker. The time to start a program grows with the worker's memory, and these files either start
+ * thousands of programs or take much memory.
+ */
+const inOwnWorker = [
+  'test/{promises,site,scripts,package}/**/*.process.test.ts',
+  'test/runner/shell/*.process.test.ts',
+];
 /** Clusters under load and faults: beside others they would prove that the machine is too small. */
 const proofs = 'test/ops/proof/*.process.test.ts';
 /** Kubernetes and Compose, which also need the machine to themselves. */
@@ -98,9 +106,28 @@ export default defineConfig({
         extends: true,
         test: {
           ...ofProcesses,
+          name: 'isolated',
+          include: inOwnWorker,
+          exclude: onMachines,
+          sequence: { groupOrder: 2 },
+          maxWorkers: 4,
+        },
+      },
+      {
+        extends: true,
+        test: {
+          ...ofProcesses,
           name: 'process',
           include: ['test/**/*.process.test.ts'],
-          exclude: [...quickProcessTests, ...onMachines, proofs, containers, runbooks, scenarios],
+          exclude: [
+            ...quickProcessTests,
+            ...inOwnWorker,
+            ...onMachines,
+            proofs,
+            containers,
+            runbooks,
+            scenarios,
+          ],
           sequence: { groupOrder: 2 },
           isolate: false,
           // Most of them wait most of the time.

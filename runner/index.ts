@@ -72,10 +72,10 @@ export { findLinked, pagePath } from './plan/site-paths.ts';
 export { nameKey, pageName } from './project/alerts/alert-name.ts';
 export { readAlertRules, rulePatterns } from './project/alerts/alert-rules.ts';
 export { findDeadLinks } from './project/alerts/dead-links.ts';
-export { readParsed } from './project/pages/cached-readers.ts';
 export type { AlertRule } from './project/alerts/rule-file.ts';
 export { configPaths, loadConfig } from './project/config/config.ts';
 export type { RunbookConfig } from './project/config/runbook-config.ts';
+export { readParsed } from './project/pages/cached-readers.ts';
 export { readChecks } from './project/results/read-checks.ts';
 export { type RunEnding, readResults, type TestResult } from './project/results/test-results.ts';
 export {

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are bash
 import { describe, expect, test } from 'vitest';
 import { scratchFolder } from '../../support/scratch.ts';
-import { noTemplate, page, runCli } from './run-cli.ts';
+import { noTemplate, page, spawnCli } from './run-cli.ts';
 
 const config =
   "export const config = { template: [], local: true, rules: { 'check/read-only-change': 'off' }, targets: { far: { policy: 'open', shell: 'env' } } };\n";
@@ -126,7 +126,7 @@ describe.each([
 ])('in %s', (_, options) => {
   const run = async (files) => {
     const folder = await scratchFolder({ ...files, 'runbook.config.mjs': config });
-    const { stdout, stderr } = await runCli(folder, ['run', '.', '--json', ...options]);
+    const { stdout, stderr } = await spawnCli(folder, ['run', '.', '--json', ...options]);
     expect(stdout, stderr).not.toBe('');
     return JSON.parse(stdout).runbooks;
   };
@@ -183,7 +183,7 @@ test.each(['pretty', 'github', 'markdown', 'junit', 'tap'])(
       ),
       'runbook.config.mjs': "export const config = { template: [], secrets: ['TOKEN'] };\n",
     });
-    const { exitCode, stdout } = await runCli(folder, ['run', '.', '--reporter', reporter], {
+    const { exitCode, stdout } = await spawnCli(folder, ['run', '.', '--reporter', reporter], {
       TOKEN: 'made-up-value',
     });
     expect(exitCode).toBe(0);
@@ -199,7 +199,7 @@ test('the step after one with `&` sees its exit code', async () => {
     ),
     'runbook.config.mjs': noTemplate,
   });
-  expect((await runCli(folder, ['run', '.'])).exitCode).toBe(0);
+  expect((await spawnCli(folder, ['run', '.'])).exitCode).toBe(0);
 });
 
 test('with `run: marked`, a run counts the blocks that it left out, and names those that look like steps', async () => {
@@ -208,7 +208,7 @@ test('with `run: marked`, a run counts the blocks that it left out, and names th
     'page.md': page(blocks, '  run: marked\n'),
     'runbook.config.mjs': noTemplate,
   });
-  const { exitCode, stdout, stderr } = await runCli(folder, ['run', '.']);
+  const { exitCode, stdout, stderr } = await spawnCli(folder, ['run', '.']);
   expect(exitCode).toBe(0);
   expect(stdout).toContain('left out  2 blocks without `run` in page.md');
   expect(stderr.match(/parse\/unmarked-step/g)).toHaveLength(1);

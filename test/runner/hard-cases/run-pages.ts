@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { RunbookReport, RunReport } from '../../../runner/model/report.ts';
 import { runConcurrently } from '../../../runner/run/schedule/ordered-events.ts';
-import { noTemplate, runCli } from '../cli/run-cli.ts';
+import { noTemplate, spawnCli } from '../cli/run-cli.ts';
 
 export const pagesFolder = join(import.meta.dirname, 'pages');
 
@@ -34,7 +34,7 @@ async function runPage(name: string, cwd: string): Promise<string> {
   await mkdir(cwd);
   await writeFile(join(cwd, page), await readFile(join(pagesFolder, page)));
   await writeFile(join(cwd, 'runbook.config.mjs'), noTemplate);
-  const { stdout, stderr } = await runCli(cwd, ['run', page, '--json']);
+  const { stdout, stderr } = await spawnCli(cwd, ['run', page, '--json']);
   return stdout === '' ? stderr : describeReport(JSON.parse(stdout) as RunReport);
 }
 
