@@ -43,6 +43,6 @@ export { writeLog } from './post-mortem.ts';
 export { commandEnd, listPsqlValues, wrapForPsql } from './psql-command.ts';
 export { Replay } from './replay.ts';
 export { omitSecrets, shareIncident } from './share.ts';
-export { hasResult, readStanding } from './step-state.ts';
+export { readStanding } from './step-state.ts';
 export { findSuggestedChoice, omitAnswers } from './suggestions.ts';
 export { findOutput, isDone, type LoggedVisit } from './visit.ts';

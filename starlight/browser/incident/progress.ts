@@ -1,5 +1,5 @@
 // Marks in the list of steps which ones are done, and says where the reader is.
-import { isDone, type PlacedStep, type Replay } from '../../../runner/incident/log/index.ts';
+import { type PlacedStep, type Replay, readStanding } from '../../../runner/incident/log/index.ts';
 import { all } from '../dom.ts';
 import type { RunbookPage } from '../page.ts';
 import type { Session } from './session.ts';
@@ -26,8 +26,11 @@ function findState(
   const last = replay?.visits.findLast(
     (visit) => visit.entry.kind === 'result' && isIn(stage, visit, page),
   );
-  if (last && !isDone(last)) return 'failed';
-  return isNow ? 'now' : last && 'done';
+  const turn = last?.before.position?.elements ?? {};
+  const state = replay && last && readStanding(replay, last, turn).state;
+  if (state === 'failed' || state === 'open') return 'failed';
+  if (isNow) return 'now';
+  return state === 'passed' ? 'done' : undefined;
 }
 
 /** Returns `Step 2 of 4`, or nothing if the reader is not on the way through a page of this document. */
