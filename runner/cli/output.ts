@@ -9,13 +9,13 @@ export interface StreamOutput {
 }
 
 /** Output to files and pipes is buffered for this time, so that many short lines become a few writes. */
-const heldBackMs = 10;
-const heldBackMax = 16 * 1024;
+const bufferedMs = 10;
+const bufferedMax = 16 * 1024;
 
 /** `before` is called before every write: flushing the other stream keeps the order of the output. */
 export function toOutput(stream: NodeJS.WriteStream, before?: () => void): StreamOutput {
   const isTerminal = stream.isTTY === true;
-  let held = '';
+  let buffered = '';
   let timer: NodeJS.Timeout | undefined;
   let isBroken = false;
   // The callback is also called after an error, so a closed reader does not block the writer.
@@ -39,16 +39,16 @@ export function toOutput(stream: NodeJS.WriteStream, before?: () => void): Strea
   const flush = (): Promise<void> => {
     clearTimeout(timer);
     timer = undefined;
-    const text = held;
-    held = '';
+    const text = buffered;
+    buffered = '';
     return text === '' ? Promise.resolve() : send(text);
   };
   const write = async (text: string): Promise<void> => {
     before?.();
     if (isTerminal || before !== undefined) return send(text);
-    held += text;
-    if (held.length >= heldBackMax) return flush();
-    timer ??= setTimeout(flush, heldBackMs);
+    buffered += text;
+    if (buffered.length >= bufferedMax) return flush();
+    timer ??= setTimeout(flush, bufferedMs);
   };
   return {
     output: {

@@ -1,4 +1,4 @@
-// Holds an unattended live run to its target's policy, so that it stops before its first change and not halfway.
+// Checks an unattended live run against its target's policy, so that it stops before its first change and not halfway.
 
 import type { Plan } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';

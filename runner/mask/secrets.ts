@@ -19,6 +19,6 @@ export function maskForms(text: string): string {
 }
 
 /** Returns whether a variable is a secret by its name, contains one, or has had one taken out. */
-export function holdsSecret(name: string, value: string): boolean {
+export function containsSecret(name: string, value: string): boolean {
   return isNamedSecret(name, value) || hasMask(value) || findForms(value).length > 0;
 }

@@ -16,7 +16,7 @@ export function secretPlaceholders(step: Step): readonly Placeholder[] {
 }
 
 /** Whether the step's output may contain a secret whose value is unknown. */
-export function mayHoldUnknownSecret(step: Step, verdict: Verdict): boolean {
+export function mayContainUnknownSecret(step: Step, verdict: Verdict): boolean {
   if (verdict.isWithheld) return true;
   return secretPlaceholders(step).some(
     ({ capture }) => capture === undefined || !Object.hasOwn(verdict.captured, capture),

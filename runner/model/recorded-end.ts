@@ -14,7 +14,7 @@ export function isWorseEnd(end: RunEnd, than: RunEnd): boolean {
 }
 
 /** Returns the report as it is if the run has kept its recorded end. */
-export function holdToRecord(
+export function compareWithRecord(
   report: RunbookReport,
   recorded: readonly RecordedEnd[],
 ): RunbookReport {

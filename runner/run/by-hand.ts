@@ -22,8 +22,8 @@ interface Means {
   readonly runUnattended: (run: RunState, phase: PlannedPhase, shell: Shell) => Promise<boolean>;
 }
 
-const held: StepEnd = { hasHeld: true, goesOn: true, isShellLost: false };
-const stopped: StepEnd = { hasHeld: false, goesOn: false, isShellLost: false };
+const passed: StepEnd = { hasPassed: true, goesOn: true, isShellLost: false };
+const stopped: StepEnd = { hasPassed: false, goesOn: false, isShellLost: false };
 
 export async function takeByHand(
   run: RunState,
@@ -65,7 +65,7 @@ async function takeReply(
   await recordReply(run, visit, page, settled);
   const { report, row } = settled;
   run.finish(report, visit);
-  return { ...held, row, captured: reply.captured };
+  return { ...passed, row, captured: reply.captured };
 }
 
 /** The scenario's section *By hand* does what the person would, if the page has asked for that. */
@@ -106,5 +106,5 @@ async function standIn(
   const { reason: _, ...done } = run.notRun(phase, step, 'skip', '');
   const skipped = run.notRun(phase, step, 'skip', 'The stand-in of the scenario did not pass');
   run.finish(hasPassed ? { ...done, outcome: 'pass', byHand: true } : skipped, visit);
-  return hasPassed ? held : stopped;
+  return hasPassed ? passed : stopped;
 }

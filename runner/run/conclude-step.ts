@@ -43,18 +43,18 @@ export async function conclude(
 
   const last = failure ? replaceResult(timed, failure, await judge(failure)) : timed;
   const final = failure ? await settle(last) : settled;
-  const { execution, hasHeld, goesOn } = summarize(last, {
+  const { execution, hasPassed, goesOn } = summarize(last, {
     verdict: explain(step, final.verdict, state),
   });
   // The samples below were written for a system that has this change.
-  return { execution, hasHeld, goesOn: goesOn && hasHeld };
+  return { execution, hasPassed, goesOn: goesOn && hasPassed };
 }
 
 function summarize(tried: StepExecution, { verdict, goesOn = false }: StepResult): Conclusion {
   const isUnchecked = verdict.isUnchecked === true;
   return {
     execution: { ...tried, verdict },
-    hasHeld: tried.verdict.outcome === 'pass' || isUnchecked,
+    hasPassed: tried.verdict.outcome === 'pass' || isUnchecked,
     goesOn: goesOn || verdict.outcome === 'pass' || isUnchecked,
   };
 }

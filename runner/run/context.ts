@@ -97,7 +97,7 @@ export interface RunbookResult {
   readonly report: RunbookReport;
   /** Version of bash in the local shell; empty if none was started. */
   readonly bash: string;
-  /** Present if the hook went on after a step that did not hold, and the run stopped at a change. */
+  /** Present if the hook went on after a step that did not pass, and the run stopped at a change. */
   readonly heldBack?: HeldBack;
 }
 

@@ -16,5 +16,5 @@ export interface GateVisit extends StepVisit {
   readonly alone?: Alone | undefined;
 }
 
-/** Holds back all output of the run, and all other questions, until `ask` has ended. */
+/** Delays all output of the run, and all other questions, until `ask` has ended. */
 export type Alone = <T>(ask: () => Promise<T>) => Promise<T>;

@@ -33,7 +33,7 @@ export interface LedShellOf {
   readonly phase: PlannedPhase;
   readonly sessions: RunSessions;
   readonly values: RunValues;
-  /** Reports the background steps that have failed since they held. */
+  /** Reports the background steps that have failed since they passed. */
   readonly checkJobs: () => Promise<unknown>;
 }
 

@@ -40,13 +40,13 @@ export async function proveUndo(
   if (!isFirstTime(run, 'undo', phase.file, id)) return undefined;
   const end = await execute(undo);
   const start = performance.now();
-  const remains = end.hasHeld ? await run.audit?.recordUndo() : undefined;
-  const doubts = end.hasHeld && remains === undefined ? [nothingCompared] : [];
+  const remains = end.hasPassed ? await run.audit?.recordUndo() : undefined;
+  const doubts = end.hasPassed && remains === undefined ? [nothingCompared] : [];
   run.finish(addWarnings(end.report, doubts), visit);
   if (remains === undefined) return end;
   const reason = `After its undo, not all is as it was before \`${id}\``;
   reportCheck(run, { id: `audit-${undo.id}`, phase: 'steps', start, reason }, remains);
-  return remains.length === 0 ? end : { ...end, hasHeld: false, goesOn: false };
+  return remains.length === 0 ? end : { ...end, hasPassed: false, goesOn: false };
 }
 
 /** Whether the page is to be abandoned after this step, and started from the top: once for each change and element. */

@@ -6,16 +6,16 @@ export function pauseForQuestions(emit: (event: RunEvent) => void): {
   readonly emit: typeof emit;
   readonly alone: Alone;
 } {
-  let held: RunEvent[] | undefined;
+  let buffered: RunEvent[] | undefined;
   let last: Promise<unknown> = Promise.resolve();
   const alone: Alone = (ask) => {
     const answer = last.then(async () => {
       const events: RunEvent[] = [];
-      held = events;
+      buffered = events;
       // The lines of the steps above are still on their way to the terminal.
       await new Promise(setImmediate);
       return ask().finally(() => {
-        held = undefined;
+        buffered = undefined;
         for (const event of events) emit(event);
       });
     });
@@ -24,8 +24,8 @@ export function pauseForQuestions(emit: (event: RunEvent) => void): {
   };
   return {
     emit(event) {
-      if (held === undefined) emit(event);
-      else if (event.kind !== 'run-progressed') held.push(event);
+      if (buffered === undefined) emit(event);
+      else if (event.kind !== 'run-progressed') buffered.push(event);
     },
     alone,
   };

@@ -2,7 +2,7 @@
 import { maskPlan, maskRunbookReport } from '../mask/mask-report.ts';
 import type { RunEvent } from '../model/event.ts';
 import type { Plan, PlannedPhase } from '../model/plan.ts';
-import { holdToRecord, type RecordedEnd } from '../model/recorded-end.ts';
+import { compareWithRecord, type RecordedEnd } from '../model/recorded-end.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
 import { routedSteps } from '../model/route.ts';
 import { isAuditCheck } from './audited.ts';
@@ -39,7 +39,7 @@ export function reuseVerdict(
   const kept = record?.findPass(plan);
   if (kept === undefined || !isReusable(kept)) return undefined;
   // The record may have got a better end since.
-  if (holdToRecord(kept, record?.listEnds(plan) ?? []).outcome !== 'pass') return undefined;
+  if (compareWithRecord(kept, record?.listEnds(plan) ?? []).outcome !== 'pass') return undefined;
   const steps = kept.steps.flatMap((step) => refreshed(step, plan) ?? []);
   if (steps.length !== kept.steps.length) return undefined;
   const { handOver, estimate: _, unmarkedBlocks: __, ...unplaced } = kept;

@@ -4,7 +4,7 @@ import { isHostTrouble, isUserError } from '../errors.ts';
 import { judgeFirstScreen } from '../judge/scenario/first-screen.ts';
 import { maskPlan, maskRunbookReport, maskValues } from '../mask/mask-report.ts';
 import { isTeardown, ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
-import { holdToRecord } from '../model/recorded-end.ts';
+import { compareWithRecord } from '../model/recorded-end.ts';
 import { findFirstCommand, type RunbookReport, type StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
 import { joinStreams } from '../model/screen-text.ts';
@@ -104,7 +104,7 @@ class RunbookRun {
     };
     const report = maskRunbookReport(unmasked, values.masker);
     return {
-      report: holdToRecord({ ...report, ...this.#captured }, context.recordedEnds ?? []),
+      report: compareWithRecord({ ...report, ...this.#captured }, context.recordedEnds ?? []),
       bash: sessions.bash,
       ...(heldBack && { heldBack }),
     };

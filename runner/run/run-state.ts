@@ -54,7 +54,7 @@ export class RunState {
   pageWalk: StepVisit['walk'] | undefined;
   ending: Ending | undefined;
   heldBack: HeldBack | undefined;
-  /** The first step that did not hold, in any phase. */
+  /** The first step that did not pass, in any phase. */
   failedCheck: Step | undefined;
   /** A scenario stands in for one step by hand. */
   hasStoodIn = false;
@@ -136,13 +136,13 @@ export class RunState {
     this.context.emit({ kind: 'step-started', step, file: phase.file });
     if (session instanceof NoShell) {
       const report = this.notRun(phase, step, 'error', session.reason);
-      return { report, captured: {}, isShellLost: true, hasHeld: false, goesOn: false };
+      return { report, captured: {}, isShellLost: true, hasPassed: false, goesOn: false };
     }
     const isAttended = (this.context.gate ?? this.context.lead) !== undefined;
     const objection = findObjection(step, this.plan, isAttended);
     if (objection !== undefined) {
       const report = this.notRun(phase, step, 'error', objection);
-      return { report, captured: {}, isShellLost: false, hasHeld: false, goesOn: false };
+      return { report, captured: {}, isShellLost: false, hasPassed: false, goesOn: false };
     }
     const { hasLeaked, ...ran } = await runInShell(this, { phase, step }, session, options);
     // The fixture and the Cause plant the secrets, so they may print them.

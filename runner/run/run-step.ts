@@ -146,7 +146,7 @@ function refuseStep(
   session: Session,
 ): RanStep & StepEnd {
   const report = reportAttempt(phase, step, { reason, mismatches: [] }, values.masker);
-  return { report, captured: {}, isShellLost: session.isLost, goesOn: false, hasHeld: false };
+  return { report, captured: {}, isShellLost: session.isLost, goesOn: false, hasPassed: false };
 }
 
 /** For the Teardown that belongs to the phase, if there is one. */

@@ -3,7 +3,7 @@
 import { decode, printableStart } from '../judge/printable.ts';
 import { maskStepReport, maskValues } from '../mask/mask-report.ts';
 import type { Masker } from '../mask/masker.ts';
-import { mayHoldUnknownSecret, withheldOutput } from '../mask/unknown-secret.ts';
+import { mayContainUnknownSecret, withheldOutput } from '../mask/unknown-secret.ts';
 import { describeWhen } from '../model/decision.ts';
 import type { Observation } from '../model/observation.ts';
 import { ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
@@ -50,7 +50,7 @@ export function reportExecution(
   const isBrief = outcome === 'pass' && !keepsOutput && step.decision === undefined;
   if (isBrief && warnings === undefined && refusal === undefined)
     return maskStepReport(base, masker);
-  const isWithheld = mayHoldUnknownSecret(step, verdict);
+  const isWithheld = mayContainUnknownSecret(step, verdict);
   const show = (bytes: Uint8Array): string =>
     isWithheld && bytes.length > 0 ? withheldOutput : showOutput(bytes, masker);
   if (isBrief) return maskStepReport({ ...base, stderr: show(observation.stderr) }, masker);
@@ -64,7 +64,7 @@ export function reportExecution(
   return maskStepReport(report, masker);
 }
 
-/** Nothing for a live system, whose output is not for publication, or if the output may hold an unknown secret. */
+/** Nothing for a live system, whose output is not for publication, or if the output may contain an unknown secret. */
 export function reportExample(
   plan: Plan,
   { phase, step }: { readonly phase: PlannedPhase; readonly step: Step },
@@ -73,7 +73,7 @@ export function reportExample(
 ): Pick<StepReport, 'example'> {
   const isTest = plan.target === undefined && plan.isLive !== true;
   if (!isTest || ownerOf(phase.kind) !== 'page' || verdict.outcome !== 'pass') return {};
-  if (mayHoldUnknownSecret(step, verdict)) return {};
+  if (mayContainUnknownSecret(step, verdict)) return {};
   const names = [...namesNeededBy(step), ...Object.keys(verdict.captured)];
   const used = Object.entries(values.of(phase)).filter(
     ([name]) => names.includes(name) && !plan.secrets.includes(name),
@@ -130,7 +130,7 @@ export function reportNotRun(
   return { ...describeStep(phase, step), outcome, reason, code: step.code, ...nothing };
 }
 
-/** For an attempt that did not hold. Without the output, whose secrets are only known after the last attempt. */
+/** For an attempt that did not pass. Without the output, whose secrets are only known after the last attempt. */
 export function reportAttempt(
   phase: PlannedPhase,
   step: Step,

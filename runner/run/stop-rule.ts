@@ -4,8 +4,8 @@ import type { Step } from '../model/runbook.ts';
 import { WaitingSteps } from './waiting-steps.ts';
 
 export interface StepEnd {
-  /** Whether its expectations held as the page has them. */
-  readonly hasHeld: boolean;
+  /** Whether its expectations were met as the page has them. */
+  readonly hasPassed: boolean;
   /** Whether the run goes on, as `update` does after it has rewritten a sample. */
   readonly goesOn: boolean;
   readonly isShellLost: boolean;
@@ -23,10 +23,10 @@ export class StopRule {
   /** Only with `--keep-going`. */
   readonly #waiting: WaitingSteps | undefined;
   #stoppedAt: Step | undefined;
-  /** The first step that did not hold. */
+  /** The first step that did not pass. */
   #failedCheck: Step | undefined;
 
-  /** `failedCheck`: a step of an earlier phase that did not hold. */
+  /** `failedCheck`: a step of an earlier phase that did not pass. */
   constructor(plan: Plan, keepsGoing: boolean, failedCheck?: Step) {
     this.#failedCheck = failedCheck;
     this.#plan = plan;
@@ -53,8 +53,8 @@ export class StopRule {
     return `Step \`${cause.id}\` did not pass`;
   }
 
-  note(step: Step, { hasHeld, goesOn, isShellLost }: StepEnd): void {
-    if (!hasHeld) this.#failedCheck ??= step;
+  note(step: Step, { hasPassed, goesOn, isShellLost }: StepEnd): void {
+    if (!hasPassed) this.#failedCheck ??= step;
     if (goesOn) return;
     this.#stoppedAt ??= step;
     this.#waiting?.add(step, isShellLost);

@@ -50,7 +50,7 @@ export async function runUnattended(
   const read: PhaseShell['read'] = (names) => readShell(run, phase, session, names);
   const visit = async (visited: StepVisit): Promise<StepResult> => {
     const { step } = visited;
-    // A background step that has failed since it was ready is a check that does not hold.
+    // A background step that has failed since it was ready is a check that has not passed.
     for (const job of rule.isAtStake(step) ? await run.checkJobs() : []) rule.note(job, stopped);
     const reason = isPage
       ? (run.ending?.skipReason ?? rule.reasonToSkip(step))
@@ -68,9 +68,9 @@ export async function runUnattended(
     const taken = await take(run, visited, { session, read, limit });
     const { row, captured, noAnswer, refusal, isRolledBack, ...end } = taken;
     rule.note(step, end);
-    if (!end.hasHeld && phase.kind !== 'mitigation') run.failedCheck ??= step;
+    if (!end.hasPassed && phase.kind !== 'mitigation') run.failedCheck ??= step;
     isStopped ||= !end.goesOn;
-    const outcome = step.skipReason || step.isForLater ? 'skip' : end.hasHeld ? 'pass' : 'fail';
+    const outcome = step.skipReason || step.isForLater ? 'skip' : end.hasPassed ? 'pass' : 'fail';
     const request = isStopped && phase.kind !== 'always' ? 'stop' : undefined;
     if (outcome !== 'pass' && request === undefined)
       run.context.recorder?.pass(visited, { reason: describePassing(step) });
@@ -118,8 +118,8 @@ async function readShell(
   return answers;
 }
 
-const held: StepEnd = { hasHeld: true, goesOn: true, isShellLost: false };
-const stopped: StepEnd = { hasHeld: false, goesOn: false, isShellLost: false };
+const passed: StepEnd = { hasPassed: true, goesOn: true, isShellLost: false };
+const stopped: StepEnd = { hasPassed: false, goesOn: false, isShellLost: false };
 
 async function take(
   run: RunState,
@@ -132,7 +132,7 @@ async function take(
   const { session, read, limit } = shell;
   if (step.skipReason !== undefined) {
     run.finish(run.notRun(phase, step, 'skip', step.skipReason), visit);
-    return held;
+    return passed;
   }
   const values = run.values.of(phase);
   const reason = await describeUnset(visit, values, read);
@@ -145,7 +145,7 @@ async function take(
   if (step.isForLater) {
     const left = `Left for a person: ${await readInstruction(step.code, session)}`;
     run.finish({ ...run.notRun(phase, step, 'skip', left), later: true }, visit);
-    return held;
+    return passed;
   }
   const replaced = await findReplaced(run, visit, shell);
   const askedAt = performance.now();
@@ -183,11 +183,11 @@ async function take(
   run.finish(addWarnings(report, warnings), visit);
   if (report.rolledBack) return { ...end, isRolledBack: true };
   // A change that was refused has nothing to undo.
-  if (!end.hasHeld || end.refusal !== undefined) return end;
+  if (!end.hasPassed || end.refusal !== undefined) return end;
   const undone = await proveUndo(run, visit, end.row, (undo) =>
     run.intervene(undefined, () => run.execute(phase, undo, session, limits)),
   );
-  if (undone?.hasHeld === false) return undone;
+  if (undone?.hasPassed === false) return undone;
   if (undone !== undefined) {
     run.tracer?.noteProvedUndo();
     return take(run, visit, shell);

@@ -5,14 +5,14 @@ const newline = 0x0a;
 
 /**
  * Writes everything before a marker to `capture`, and calls `onMark` with the rest of the marker's line. A marker may
- * be split between chunks, so a possible beginning is held back until the next chunk. The marker's first byte must not
+ * be split between chunks, so a possible beginning is buffered back until the next chunk. The marker's first byte must not
  * occur again in it.
  */
 export class MarkerScanner {
   readonly #mark: Buffer;
   readonly #capture: Capture;
   readonly #onMark: (rest: string) => void;
-  #held: Buffer | undefined;
+  #buffered: Buffer | undefined;
 
   constructor(mark: Buffer, capture: Capture, onMark: (rest: string) => void) {
     this.#mark = mark;
@@ -21,15 +21,15 @@ export class MarkerScanner {
   }
 
   feed(chunk: Buffer): void {
-    let data = this.#held === undefined ? chunk : Buffer.concat([this.#held, chunk]);
-    this.#held = undefined;
+    let data = this.#buffered === undefined ? chunk : Buffer.concat([this.#buffered, chunk]);
+    this.#buffered = undefined;
     for (;;) {
       const at = data.indexOf(this.#mark);
       if (at < 0) break;
       const end = data.indexOf(newline, at + this.#mark.length);
       if (at > 0) this.#capture.push(data.subarray(0, at));
       if (end < 0) {
-        this.#held = data.subarray(at);
+        this.#buffered = data.subarray(at);
         return;
       }
       const rest = data.toString('latin1', at + this.#mark.length, end);
@@ -39,10 +39,10 @@ export class MarkerScanner {
     this.#keepAllButPartialMark(data);
   }
 
-  /** At the end of the stream, the bytes held back were normal output. */
+  /** At the end of the stream, the bytes buffered back were normal output. */
   flush(): void {
-    if (this.#held !== undefined) this.#capture.push(this.#held);
-    this.#held = undefined;
+    if (this.#buffered !== undefined) this.#capture.push(this.#buffered);
+    this.#buffered = undefined;
   }
 
   #keepAllButPartialMark(data: Buffer): void {
@@ -58,6 +58,6 @@ export class MarkerScanner {
       return;
     }
     if (tail > 0) this.#capture.push(data.subarray(0, tail));
-    this.#held = rest;
+    this.#buffered = rest;
   }
 }

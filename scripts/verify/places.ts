@@ -6,7 +6,7 @@ import { findProgram } from '../processes/find-program.ts';
 import { runPages } from '../run-pages.ts';
 import type { Obstacle } from './left-out.ts';
 
-export interface Place {
+export interface TestBed {
   readonly obstacles: readonly Obstacle[];
   /** Returns the runner's exit code. */
   readonly run: (args: readonly string[], verb: 'run' | 'vacuity') => Promise<number>;
@@ -14,7 +14,7 @@ export interface Place {
 
 const monitoring = ['prometheus', 'prometheus-alertmanager', 'prometheus-blackbox-exporter'];
 
-export async function chooseHosts(): Promise<Place> {
+export async function chooseHosts(): Promise<TestBed> {
   const named = process.env['ENGRAM_TEST_HOSTS'];
   const reason =
     named === undefined ? await prepareMachines() : `ENGRAM_TEST_HOSTS is \`${named}\``;
@@ -38,9 +38,9 @@ export async function chooseHosts(): Promise<Place> {
   return { obstacles, run: (args, verb) => runPages(hosts, args, { verb }) };
 }
 
-export async function chooseKubernetes(): Promise<Place> {
+export async function chooseKubernetes(): Promise<TestBed> {
   const context = process.env['RUNBOOK_KUBE_CONTEXT'];
-  const run: Place['run'] = (args, verb) => verifyOnKubernetes(args, context, verb);
+  const run: TestBed['run'] = (args, verb) => verifyOnKubernetes(args, context, verb);
   if (context) {
     const advice = `for lack of the lab's own cluster: RUNBOOK_KUBE_CONTEXT is \`${context}\``;
     return { obstacles: [{ tag: 'kubernetes-lab', advice }], run };

@@ -68,11 +68,11 @@ export function convertBlock(block: Block, context: ProseContext): Converted | u
   if (builtInLanguages.get(language) === 'sql') return fromSql(block, context);
   if (interpreted.test(language) && areRunmeWords(info))
     notes.push({ line, message: `a \`${language}\` block does not run in a runbook` });
-  return holdsCommands(block) ? fromShellBlock(block, context) : undefined;
+  return hasCommands(block) ? fromShellBlock(block, context) : undefined;
 }
 
 /** Whether the block is fenced, and its language, its prompts or its programs say that it is for a shell. */
-export function holdsCommands({ fence, language, content }: Block): boolean {
+export function hasCommands({ fence, language, content }: Block): boolean {
   if (language !== '') return isShell(language);
   return fence !== '' && (isTranscript(content) || callsKnownPrograms(content));
 }

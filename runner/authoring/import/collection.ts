@@ -7,7 +7,7 @@ export const cramFile = /\.(?:t|cram)$/i;
 export const markdownFile = /(?:\.html)?\.(?:md|mdx|markdown)(?:\.erb)?$/i;
 
 /** The files that are imported with a page, and its own path among them. */
-export interface Place {
+export interface CollectedPage {
   readonly collection: Collection;
   readonly name: string;
 }

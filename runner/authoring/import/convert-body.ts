@@ -5,7 +5,7 @@ import { outputLanguages } from '../../page/parse/step-block.ts';
 import {
   asExample,
   convertBlock,
-  holdsCommands,
+  hasCommands,
   isShell,
   leaveOut,
   scrut,
@@ -118,7 +118,7 @@ class BodyWriter {
       );
       return isShell(block.language) ? asExample(block, 'text') : undefined;
     }
-    if (block.language === '' && !holdsCommands(block)) {
+    if (block.language === '' && !hasCommands(block)) {
       this.#suggest(
         block,
         'this block has no language, so it is not a step: make it `bash` if it is',
@@ -159,7 +159,7 @@ class BodyWriter {
 function isCommandBelow(block: Block, commands: Block): boolean {
   if (/\bexpect\b/.test(block.info)) return true;
   // A session without prompts shows output, unless the commands above it are written in the same way.
-  return isBareSession(block) ? isBareSession(commands) : holdsCommands(block);
+  return isBareSession(block) ? isBareSession(commands) : hasCommands(block);
 }
 
 function isBareSession({ language, content }: Block): boolean {

@@ -3,7 +3,7 @@
 import { parseRunbook } from '../../page/parse/parse-runbook.ts';
 import type { AlertRule } from '../../project/alerts/rule-file.ts';
 import { describeAlert } from './alert-labels.ts';
-import type { Place } from './collection.ts';
+import type { CollectedPage } from './collection.ts';
 import { convertBody } from './convert-body.ts';
 import {
   adaptFrontMatter,
@@ -26,7 +26,7 @@ import { declareVariables } from './variables.ts';
 /** What is known about a file besides its content. */
 export interface Surroundings {
   readonly rules?: readonly AlertRule[];
-  readonly place?: Place;
+  readonly place?: CollectedPage;
 }
 
 export interface MarkdownPage extends ImportedPage {

@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import { unescape as decode } from 'node:querystring';
 import type { Definition, Image, Link } from 'mdast';
 import { visit } from 'unist-util-visit';
-import type { Collection, Place } from './collection.ts';
+import type { CollectedPage, Collection } from './collection.ts';
 import { findFencedLines, joinLines, type Line, parseBody } from './lines.ts';
 import type { ImportNote } from './page.ts';
 
@@ -15,7 +15,7 @@ const linkWithSetting = /(?<=\]\(|\]: +)\/[\w./-]*\{\{[<%] *param [^{}]*[>%]\}\}
 /** A file that is imported alone has no `place`, and keeps its links. No line is added or removed. */
 export function convertLinks(
   body: readonly Line[],
-  place: Place | undefined,
+  place: CollectedPage | undefined,
   notes: ImportNote[],
 ): readonly Line[] {
   if (place === undefined) return body;

@@ -102,7 +102,7 @@ function listRowsToChange(whole: Plan, main: readonly Step[], top: readonly Step
   });
 }
 
-interface Place {
+interface CheckedStep {
   readonly step: Step;
   readonly steps: readonly Step[];
   readonly verification: readonly Step[];
@@ -110,7 +110,10 @@ interface Place {
 }
 
 /** A row that leads to a later step of the check is followed. Any other leads to the Verification, or ends the check. */
-function confineWay(way: Transition, { step, steps, verification, values }: Place): Transition {
+function confineWay(
+  way: Transition,
+  { step, steps, verification, values }: CheckedStep,
+): Transition {
   if (way.kind === 'next') return way;
   const done = steps.slice(0, steps.indexOf(step) + 1);
   const ahead = steps.slice(done.length);

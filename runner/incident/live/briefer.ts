@@ -56,7 +56,7 @@ export interface Brief extends Briefing {
   readonly news?: string;
   /** Whether something is not as the lead believes, so that not even a read-only step may run unasked. */
   readonly isSurprising: boolean;
-  /** Equal for two briefs if an answer to one holds for the other. Contains secrets. */
+  /** Equal for two briefs if an answer to one counts for the other. Contains secrets. */
   readonly state: string;
 }
 

@@ -66,7 +66,7 @@ export class LiveRun {
       plan.target && mayChangeAnything(plan) ? new RunLocks(request, witness) : undefined;
     removeExpiredValues(io.env);
     try {
-      await locks?.hold(plan.runbook.file);
+      await locks?.acquire(plan.runbook.file);
       const live = new LiveRun(request, openWriter(request, witness), locks, masker);
       if (mayChangeAnything(plan)) await live.#memory.recall(plan.runbook.file);
       return live;
@@ -116,7 +116,7 @@ export class LiveRun {
       privateValues: options.fixture ? undefined : this.#privateValues,
       env: { ...request.env, ...plan.target?.env },
       beforeChange: async ({ phase, step }) => {
-        await locks?.hold(phase.file);
+        await locks?.acquire(phase.file);
         if (mayChange(step, plan)) this.#announcer?.announceStart(step);
       },
       takeApproval: (visit) => this.approvals.take(visit),
@@ -140,7 +140,7 @@ export class LiveRun {
   async #findLeftover(visit: ChangeVisit): Promise<Leftover | undefined> {
     if (!makesChange(visit)) return undefined;
     const { file } = visit.phase;
-    if (file !== this.#request.plan.runbook.file) await this.#locks?.hold(file);
+    if (file !== this.#request.plan.runbook.file) await this.#locks?.acquire(file);
     return await this.#memory.findLeftover(visit, await readSubject(visit, this.variables));
   }
 

@@ -37,7 +37,7 @@ export class PageLock {
   }
 
   /** Takes the lock unless this process still has it. A step may have rebooted its host, or the computer may have slept. */
-  async hold(): Promise<void> {
+  async acquire(): Promise<void> {
     const isFresh = Date.now() - this.#lastBeatAt < leaseSeconds * 1000 - beatMs;
     if (this.#shell !== undefined && isRunning(this.#shell) && isFresh) return;
     await this.release();

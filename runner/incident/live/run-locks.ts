@@ -28,9 +28,9 @@ export class RunLocks {
   }
 
   /** Throws a `UserError` if a colleague has the page `file`, or the run's own page by now. */
-  async hold(file: string): Promise<void> {
+  async acquire(file: string): Promise<void> {
     for (const each of new Set([this.#request.plan.runbook.file, file]))
-      await (await this.#open(each)).hold();
+      await (await this.#open(each)).acquire();
   }
 
   async release(): Promise<void> {

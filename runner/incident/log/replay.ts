@@ -248,20 +248,20 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
 
   /** Sets the variables that a step has assigned in the runner's shell. */
   #takeShell(cursor: WalkCursor, assigned: Bindings): WalkCursor {
-    const known = Object.entries(assigned).filter(([name]) => this.#mayHold(name));
+    const known = Object.entries(assigned).filter(([name]) => this.#mayKeep(name));
     return { ...cursor, variables: applyBindings(cursor.variables, Object.fromEntries(known)) };
   }
 
   /** The runner goes on at its step with a new value, where a reader's page goes back to the first use of the old one. */
   #takeRunnerValue({ name, value, source }: EntryOf<'value'>): void {
-    if (!this.#mayHold(name)) return;
+    if (!this.#mayKeep(name)) return;
     this.cursor =
       source === 'parameter'
         ? setParameter(this.cursor, name, value)
         : this.#takeShell(this.cursor, { [name]: value });
   }
 
-  #mayHold(name: string): boolean {
+  #mayKeep(name: string): boolean {
     return this.#isTrusted || this.library.names.has(name);
   }
 

@@ -1,6 +1,6 @@
 // Reduces an incident to what may leave the reader's browser, in a link or a file.
 import { findJudgedLines } from '../../judge/judged-lines.ts';
-import { holdsSecret, maskForms, secretMarker } from '../../mask/secrets.ts';
+import { containsSecret, maskForms, secretMarker } from '../../mask/secrets.ts';
 import { describeWhen } from '../../model/decision.ts';
 import type { Step } from '../../model/runbook.ts';
 import type { Values } from '../../plan/walk/state.ts';
@@ -46,7 +46,7 @@ export function omitSecrets(incident: Incident): Incident {
   const { labels, values, entries } = incident;
   const secrets = [labels, values, ...entries.map(readValues)]
     .flatMap((each) => Object.entries(each))
-    .flatMap(([name, value]) => (holdsSecret(name, value) ? value : []));
+    .flatMap(([name, value]) => (containsSecret(name, value) ? value : []));
   const isOpen = (text: string): boolean => !secrets.some((secret) => text.includes(secret));
   const pickOpen = (all: Values): Values =>
     Object.fromEntries(Object.entries(all).filter(([, value]) => isOpen(value)));

@@ -12,7 +12,7 @@ export interface Briefing {
   readonly directory?: string | undefined;
   /** Where the step would act now. */
   readonly place?: Place | undefined;
-  /** One sentence for each step above that did not hold or did not run. */
+  /** One sentence for each step above that did not pass or did not run. */
   readonly above: readonly string[];
   /** Sentences about earlier runs of the step, and about state that is not what the steps above left. */
   readonly warnings: readonly string[];

@@ -27,7 +27,7 @@ type LiteralPattern = Extract<JsonPattern, { kind: 'literal' }>;
 type ArrayPattern = Extract<JsonPattern, { kind: 'array' }>;
 type ObjectPattern = Extract<JsonPattern, { kind: 'object' }>;
 
-interface Place {
+interface JsonLocation {
   readonly path: JsonPath;
   readonly patternPath: JsonPath;
   readonly variables: Variables;
@@ -41,7 +41,7 @@ export function comparePattern(
   return compare(pattern, value, { path: [], patternPath: [], variables });
 }
 
-function compare(pattern: JsonPattern, value: JsonValue, place: Place): Comparison {
+function compare(pattern: JsonPattern, value: JsonValue, place: JsonLocation): Comparison {
   switch (pattern.kind) {
     case 'literal':
       return isSameLiteral(pattern, value)
@@ -69,7 +69,11 @@ function isSameLiteral(expected: LiteralPattern, value: JsonValue): boolean {
   return compareDecimals(left, right) === 0;
 }
 
-function comparePlaceholder(placeholder: Placeholder, value: JsonValue, place: Place): Comparison {
+function comparePlaceholder(
+  placeholder: Placeholder,
+  value: JsonValue,
+  place: JsonLocation,
+): Comparison {
   const isList = placeholder.type === 'list' && isArray(value);
   const text = isList ? value.map(toText).join(' ') : toText(value);
   const isRightType = hasType(placeholder, value);
@@ -115,7 +119,7 @@ function isWhole(source: string): boolean {
   return value !== undefined && isWholeDecimal(value);
 }
 
-function compareObject(pattern: ObjectPattern, value: JsonValue, place: Place): Comparison {
+function compareObject(pattern: ObjectPattern, value: JsonValue, place: JsonLocation): Comparison {
   if (!(value instanceof Map)) return differs(place, 'an object', value);
   return merge(
     pattern.members.map(([key, member]) => {
@@ -126,7 +130,7 @@ function compareObject(pattern: ObjectPattern, value: JsonValue, place: Place): 
   );
 }
 
-function compareArray(pattern: ArrayPattern, value: JsonValue, place: Place): Comparison {
+function compareArray(pattern: ArrayPattern, value: JsonValue, place: JsonLocation): Comparison {
   if (!isArray(value)) return differs(place, 'an array', value);
   const hasRest = pattern.items.some((item) => item.kind === 'rest');
   return hasRest
@@ -137,7 +141,7 @@ function compareArray(pattern: ArrayPattern, value: JsonValue, place: Place): Co
 function compareClosedArray(
   pattern: ArrayPattern,
   value: readonly JsonValue[],
-  place: Place,
+  place: JsonLocation,
 ): Comparison {
   const expected = pattern.items.filter((item) => item.kind !== 'rest');
   const results = expected.map((item, index) => {
@@ -159,7 +163,7 @@ function compareClosedArray(
 function compareOpenArray(
   pattern: ArrayPattern,
   value: readonly JsonValue[],
-  place: Place,
+  place: JsonLocation,
 ): Comparison {
   const runs = splitRuns(pattern);
   const results: Comparison[] = [];
@@ -205,7 +209,7 @@ function compareRunAt(
   run: ItemRun,
   value: readonly JsonValue[],
   at: number,
-  place: Place,
+  place: JsonLocation,
 ): Comparison {
   return merge(
     run.items.map((item, offset) => {
@@ -216,7 +220,11 @@ function compareRunAt(
   );
 }
 
-function step(place: Place, key: string | number, patternKey: string | number): Place {
+function step(
+  place: JsonLocation,
+  key: string | number,
+  patternKey: string | number,
+): JsonLocation {
   return {
     path: [...place.path, key],
     patternPath: [...place.patternPath, patternKey],
@@ -224,7 +232,12 @@ function step(place: Place, key: string | number, patternKey: string | number): 
   };
 }
 
-function differs(place: Place, pattern: string, value: JsonValue, reason?: string): Comparison {
+function differs(
+  place: JsonLocation,
+  pattern: string,
+  value: JsonValue,
+  reason?: string,
+): Comparison {
   const [expected, found] = tellApart(pattern, toJson(value));
   const { path, patternPath } = place;
   const where = ` at \`${formatPath(path)}\``;
@@ -240,7 +253,7 @@ function differs(place: Place, pattern: string, value: JsonValue, reason?: strin
   };
 }
 
-function absent(place: Place, pattern: JsonPattern): Comparison {
+function absent(place: JsonLocation, pattern: JsonPattern): Comparison {
   const expected = describePattern(pattern);
   const { path, patternPath } = place;
   const message = `\`${formatPath(path)}\` is missing, expected ${quoteExpected(expected)}`;

@@ -1,7 +1,7 @@
 // Puts the files behind `\i` into the text of an SQL step, so that they are checked like that text. psql still reads them itself.
 import { dirname, isAbsolute, join } from 'node:path/posix';
 import type { IncludedFile, Step } from '../../model/runbook.ts';
-import { type Place, type PsqlCommand, readSqlScript } from './script.ts';
+import { type PsqlCommand, readSqlScript, type TextRange } from './script.ts';
 
 /** Returns the text of a file, or undefined if it cannot be read. A relative path begins where the step's shell does. */
 export type FileReader = (path: string) => string | undefined;
@@ -77,8 +77,8 @@ export function expandStep(step: Step): Step {
 /** Returns the place in the step's own text for one in its expanded text. Whatever a file has is at its `\i`. */
 export function locateInStep(
   files: readonly IncludedFile[] | undefined,
-  { start, end }: Place,
-): Place {
+  { start, end }: TextRange,
+): TextRange {
   let added = 0;
   for (const file of files ?? []) {
     if (start < file.start + added) break;
@@ -91,7 +91,7 @@ export function locateInStep(
 /** Returns the first command whose file was looked for, and could not be read. */
 export function findUnreadFile(
   step: Step,
-): { readonly text: string; readonly at: Place } | undefined {
+): { readonly text: string; readonly at: TextRange } | undefined {
   if (step.sql?.included === undefined) return undefined;
   const [command] = listIncludeCommands(expandStep(step).code);
   return (

@@ -4,12 +4,12 @@ import type { Node } from 'libpg-query';
 import type { SqlFacts } from '../../model/runbook.ts';
 import { parseSql } from './parser.ts';
 
-export interface Place {
+export interface TextRange {
   readonly start: number;
   readonly end: number;
 }
 
-export interface SqlStatement extends Place {
+export interface SqlStatement extends TextRange {
   readonly kind: 'statement';
   /** It has blanks in the place of comments, and constants or names in that of variables. */
   readonly text: string;
@@ -19,14 +19,14 @@ export interface SqlStatement extends Place {
   readonly sentBy?: string;
 }
 
-export interface PsqlCommand extends Place {
+export interface PsqlCommand extends TextRange {
   readonly kind: 'command';
   /** It is without the backslash. */
   readonly name: string;
   readonly args: string;
 }
 
-export interface PsqlVariable extends Place {
+export interface PsqlVariable extends TextRange {
   readonly name: string;
   /** psql puts the value of a bare `:NAME` into the statement as it is, where it would be executed. */
   readonly isBare: boolean;
@@ -40,7 +40,7 @@ export interface SqlScript {
   /** The text with blanks in the place of comments and data. */
   readonly uncommented: string;
   /** The start of a quote, a comment or the data of `COPY` that has no end, and the text that would end it. */
-  readonly unclosed?: Place & { readonly expected: string };
+  readonly unclosed?: TextRange & { readonly expected: string };
 }
 
 /** Matches `:NAME`, `:'NAME'` and `:"NAME"`. */
@@ -80,7 +80,7 @@ class ScriptReader {
   /** The statement so far. `withNames` has a name in the place of each bare variable, which may also be a slice. */
   #pending: { start: number; end: number; text: string; withNames: string } | undefined;
   /** The `COPY` whose data begins on the next line. */
-  #copy: Place | undefined;
+  #copy: TextRange | undefined;
 
   constructor(code: string) {
     this.#code = code;
@@ -135,7 +135,7 @@ class ScriptReader {
     this.#add(this.#code.slice(this.#at, this.#at + length).replaceAll(/[^\n]/g, ' '));
   }
 
-  #noteUnclosed(place: Place, expected: string): void {
+  #noteUnclosed(place: TextRange, expected: string): void {
     this.#unclosed ??= { start: place.start, end: place.end, expected };
     this.#skip(this.#code.length);
   }
@@ -192,7 +192,7 @@ class ScriptReader {
   }
 
   /** psql sends `\copy` as `COPY`. */
-  #readCopy(place: Place, args: string): void {
+  #readCopy(place: TextRange, args: string): void {
     const text = ` copy${args}`;
     this.#push({ kind: 'statement', ...place, text }, parseSql(text));
   }

@@ -2,7 +2,7 @@
 // comments of the types in the npm package, which an editor shows.
 
 import * as z from 'zod';
-import { holdsSecret } from '../../mask/secrets.ts';
+import { containsSecret } from '../../mask/secrets.ts';
 import { builtInClients } from '../../model/clients.ts';
 import { oneOf } from '../../model/one-of.ts';
 import { requirableKeys } from '../../model/review.ts';
@@ -54,7 +54,7 @@ const clients = z.record(
     .string()
     .trim()
     .regex(/^.+$/, 'expected a command on one line')
-    .refine((command) => !holdsSecret('', command), {
+    .refine((command) => !containsSecret('', command), {
       error: 'expected no secret, because readers copy the command: take it from a variable',
     }),
 );

@@ -1,7 +1,7 @@
 // Reads what tests depend on besides their pages: the config, files and variables.
 import { dirname, relative, resolve } from 'node:path';
 import { UserError } from '../../errors.ts';
-import { holdsSecret } from '../../mask/secrets.ts';
+import { containsSecret } from '../../mask/secrets.ts';
 import type { Plan } from '../../model/plan.ts';
 import { digest } from '../../page/digests.ts';
 import { foldersUpwards } from '../../plan/resolve-link.ts';
@@ -72,7 +72,7 @@ export async function watchSurroundings(
 function splitEnv({ config, folder }: LoadedConfig) {
   const pairs = Object.entries(config.env ?? {});
   const isSecret = ([name, value]: readonly [string, string]): boolean =>
-    config.secrets?.includes(name) === true || holdsSecret(name, value);
+    config.secrets?.includes(name) === true || containsSecret(name, value);
   return {
     open: pairs
       .filter((pair) => !isSecret(pair))

@@ -1,5 +1,5 @@
 // Describes what a test depends on besides the steps of its pages, and says which of that has changed. Pure.
-import { holdsSecret } from '../../mask/secrets.ts';
+import { containsSecret } from '../../mask/secrets.ts';
 import { defaultSeed, listTags, type Plan } from '../../model/plan.ts';
 import type { RunInputs } from '../../model/report.ts';
 import { type ProjectInput, projectInputs, secretInput } from '../../model/run-inputs.ts';
@@ -54,7 +54,7 @@ function digestLinked({ route, runbook }: Plan, reached: readonly string[]): str
 function describeGiven(plan: Plan, variables: Surroundings['variables']): Digests {
   const { runbook, parameters, secrets, seed, alert } = plan;
   const digestValue = (name: string, value: string): string =>
-    secrets.includes(name) || holdsSecret(name, value) ? secretInput : digest(value);
+    secrets.includes(name) || containsSecret(name, value) ? secretInput : digest(value);
   const defaults = new Map(runbook.runbook?.parameters.map((each) => [each.name, each.default]));
   const given: Record<string, string> = {};
   for (const [name, value] of Object.entries(parameters))

@@ -7,8 +7,8 @@ import {
   listPlaces,
   listPlacesOfStep,
   locateRow,
-  type Place,
   type Spot,
+  type StepOrRow,
 } from '../../run/trace/places.ts';
 import { type Locate, listReachedPages } from './edited-pages.ts';
 import type { RecordedRun } from './format.ts';
@@ -17,7 +17,7 @@ import type { Replay, ReplayedStep } from './replay.ts';
 export interface UntestedEdit {
   /** The quickest test that reaches its page. */
   readonly plan: Plan;
-  readonly place: Place;
+  readonly place: StepOrRow;
   readonly reason: StaleReason & Spot;
 }
 
@@ -54,29 +54,29 @@ export function findUntestedEdits(
   );
 }
 
-function listTaken({ file, step, row }: ReplayedStep): readonly Place[] {
+function listTaken({ file, step, row }: ReplayedStep): readonly StepOrRow[] {
   const taken = step.decision?.rows[row ?? -1];
   return listPlacesOfStep(file, step).filter((place) => !place.row || place.row === taken);
 }
 
 /** No test executes a manual or a skipped step, or takes the row that stands for a shared table. */
-function canBeWrong({ step, row }: Place): boolean {
+function canBeWrong({ step, row }: StepOrRow): boolean {
   const isTaken = !step.isByHand || isQuestion(step);
   return isTaken && step.skipReason === undefined && row?.when.kind !== 'shared';
 }
 
-function locatePlace({ file, step, row }: Place): Spot {
+function locatePlace({ file, step, row }: StepOrRow): Spot {
   return row ? locateRow(file, row) : { file, span: step.span };
 }
 
 /** A page's own row also stands for the shared one that it repeats. */
-function nameSpots(place: Place): readonly string[] {
+function nameSpots(place: StepOrRow): readonly string[] {
   const { file, span } = locatePlace(place);
   const origin = place.row?.origin;
   return [`${file}:${span.line}`, ...(origin ? [`${origin.file}:${origin.line}`] : [])];
 }
 
-function describeEdit(place: Place): StaleReason & Spot {
+function describeEdit(place: StepOrRow): StaleReason & Spot {
   const what = place.row ? 'this edited row' : `the edited step \`${place.step.id}\``;
   return { kind: 'page', ...locatePlace(place), message: `No recorded run takes ${what}` };
 }

@@ -13,7 +13,7 @@ export interface Spot {
   readonly span: SourceSpan;
 }
 
-export interface Place {
+export interface StepOrRow {
   readonly file: string;
   readonly step: Step;
   /** Absent: the place is the step itself. */
@@ -24,9 +24,12 @@ export interface Place {
 /** A trace lists all places, so their digests are short. */
 const digestLength = 6;
 
-const known = new WeakMap<Step, readonly Omit<Place, 'file'>[]>();
+const known = new WeakMap<Step, readonly Omit<StepOrRow, 'file'>[]>();
 
-export function listPlaces({ phases, route }: Plan, files: ReadonlySet<string>): readonly Place[] {
+export function listPlaces(
+  { phases, route }: Plan,
+  files: ReadonlySet<string>,
+): readonly StepOrRow[] {
   const parts = [...phases.filter(({ kind }) => kind === 'steps'), ...routedSteps(route)];
   return parts
     .filter(({ file }) => files.has(file))
@@ -34,7 +37,7 @@ export function listPlaces({ phases, route }: Plan, files: ReadonlySet<string>):
 }
 
 /** The step comes first, and then its rows in their order. */
-export function listPlacesOfStep(file: string, step: Step): readonly Place[] {
+export function listPlacesOfStep(file: string, step: Step): readonly StepOrRow[] {
   const own = known.get(step) ?? [
     { step, digest: digestStep(step).slice(0, digestLength) },
     ...(step.decision?.rows ?? []).map((row) => ({

@@ -1,7 +1,7 @@
 // Notes what the steps of a page do while a test runs them.
 
 import { decode } from '../../judge/printable.ts';
-import { mayHoldUnknownSecret } from '../../mask/unknown-secret.ts';
+import { mayContainUnknownSecret } from '../../mask/unknown-secret.ts';
 import { describeWhen } from '../../model/decision.ts';
 import type { Plan } from '../../model/plan.ts';
 import type { Reply } from '../../model/question.ts';
@@ -112,7 +112,7 @@ function describeOutput(
   const { ending, stdout, stderr, failed, missing, pipeCodes, lineShift = 0 } = observation;
   // The verdict of these steps rests on more than their last output.
   const isWhole = step.stays === undefined && step.background === undefined;
-  if (ending.kind !== 'completed' || !isWhole || mayHoldUnknownSecret(step, verdict))
+  if (ending.kind !== 'completed' || !isWhole || mayContainUnknownSecret(step, verdict))
     return undefined;
   if (stdout.length + stderr.length > outputBytesMax) return undefined;
   const namesLines = stderr.length > 0 || step.mergesStderr || failed || missing;

@@ -8,7 +8,7 @@ import { maskAttempts, maskVerdict } from '../../mask/mask-report.ts';
 import type { Masker } from '../../mask/masker.ts';
 import { maskerOf } from '../../mask/plan-masker.ts';
 import {
-  mayHoldUnknownSecret,
+  mayContainUnknownSecret,
   sourcesOf,
   uses,
   withheldReason,
@@ -197,7 +197,7 @@ export class RunValues {
     // The reason of an attempt is shown at once, but the shell can only be asked after the last one.
     const isRepeated = step.eventually !== undefined || step.stays !== undefined;
     const isEarly = isRepeated && this.maySetSecret(step);
-    const safe = isEarly || mayHoldUnknownSecret(step, verdict) ? withhold(verdict) : verdict;
+    const safe = isEarly || mayContainUnknownSecret(step, verdict) ? withhold(verdict) : verdict;
     if (safe.outcome === 'pass') return safe;
     return maskVerdict(safe, this.#maskerFor(observation));
   }

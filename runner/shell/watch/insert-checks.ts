@@ -44,9 +44,9 @@ import {
 } from './pipeline-checks.ts';
 
 import {
+  type CodePosition,
   change,
   inChain,
-  type Place,
   placeStatements,
   redirect,
   takesPlaceOfJob,
@@ -111,7 +111,7 @@ class Watcher {
   }
 
   /** Bash parses the step line by line, and goes on with the next after a stop. So each line begins with a check. */
-  step(statements: readonly Statement[], place: Place): void {
+  step(statements: readonly Statement[], place: CodePosition): void {
     const places = placeStatements(statements, place);
     // A check would overwrite `$PIPESTATUS`, so braces join a statement that reads it to the one above.
     const isJoined = (index: number): boolean =>
@@ -129,19 +129,19 @@ class Watcher {
     }
   }
 
-  #list(statements: readonly Statement[], place: Place): void {
+  #list(statements: readonly Statement[], place: CodePosition): void {
     const places = placeStatements(statements, place);
     for (const [index, statement] of statements.entries())
       this.#statement(statement, places[index] ?? place);
   }
 
-  #statement(statement: Statement, place: Place): void {
+  #statement(statement: Statement, place: CodePosition): void {
     if (statement.background) this.#job(statement, place);
     else if (statement.command.type === 'AndOr') this.#chain(statement.command, place);
     else this.#pipeline(statement.command, place);
   }
 
-  #job({ command, pos, end }: Statement, place: Place): void {
+  #job({ command, pos, end }: Statement, place: CodePosition): void {
     const contexts = place.contexts.map(inJob);
     const job = { contexts, keepsStatus: false, endsJob: true };
     const before = writeCall('before', writeContexts(contexts), 1);
@@ -155,7 +155,7 @@ class Watcher {
   }
 
   /** Only the last command of a pipeline gives a job its exit code, so each of the others gets checks in its own process. */
-  #members(node: PipelineNode, job: Place): void {
+  #members(node: PipelineNode, job: CodePosition): void {
     const members = listMembers(node);
     for (const member of members.slice(0, -1)) {
       const contexts = job.contexts.map((context) => discarded(context, false));
@@ -166,7 +166,7 @@ class Watcher {
     for (const member of members.slice(-1)) this.#command(member, job);
   }
 
-  #chain(node: AndOr, place: Place): void {
+  #chain(node: AndOr, place: CodePosition): void {
     for (const [index, operand] of node.commands.entries()) {
       const later = node.commands.slice(index + 1);
       if (later.length === 0 && takesPlaceOfJob(operand, place)) {
@@ -185,7 +185,7 @@ class Watcher {
     }
   }
 
-  #pipeline(node: PipelineNode, place: Place): void {
+  #pipeline(node: PipelineNode, place: CodePosition): void {
     const { before, after, inside } = this.#plan(node, place);
     if (before !== undefined && !beginsByReading('PIPESTATUS', node))
       this.#insert(node.pos, `${before}; `);
@@ -207,7 +207,7 @@ class Watcher {
     if (!place.keepsStatus && !takesPlaceOfJob(node, place)) this.#insert(node.end, `; ${after}`);
   }
 
-  #command(node: CommandNode, place: Place): void {
+  #command(node: CommandNode, place: CodePosition): void {
     const { kind, answers } = describeCommand(node, this.#code);
     const isQuestion =
       kind === 'test' || node.type === 'Case' || (node.type === 'Command' && answers.length > 0);
@@ -236,7 +236,7 @@ class Watcher {
     else this.#insert(substitution.end, writeGuard(line, rule));
   }
 
-  #bodies(node: ReturnType<typeof withoutRedirections>, place: Place): void {
+  #bodies(node: ReturnType<typeof withoutRedirections>, place: CodePosition): void {
     const repeated = { ...change(place, beforeOthers), endsJob: false };
     switch (node.type) {
       case 'Command':
@@ -287,7 +287,7 @@ class Watcher {
   #condition(
     statements: readonly Statement[],
     owner: CommandNode,
-    { contexts, keepsStatus }: Place,
+    { contexts, keepsStatus }: CodePosition,
   ): void {
     const isRead = listNodes(owner).some(
       (node) => node.type === 'CompoundList' && beginsByReading('PIPESTATUS', node.commands[0]),
@@ -296,7 +296,7 @@ class Watcher {
   }
 
   /** Text in single quotes can get checks where it stands, because they have no such quote. */
-  #evaluation(node: Command, { contexts }: Place): void {
+  #evaluation(node: Command, { contexts }: CodePosition): void {
     const quoted = findQuotedScript(node);
     if (quoted === undefined) return;
     const inner = new Watcher(quoted.code, { ...this.#facts, line: this.#findLine(quoted.pos) });
@@ -309,7 +309,7 @@ class Watcher {
     for (const { at, text } of inner.#insertions) this.#insert(quoted.pos + at, text);
   }
 
-  #plan(node: PipelineNode, { contexts }: Place): PipelineChecks {
+  #plan(node: PipelineNode, { contexts }: CodePosition): PipelineChecks {
     const facts = { ...this.#facts, line: this.#findLine(node.pos) };
     return planChecks(node, this.#code, contexts, facts);
   }

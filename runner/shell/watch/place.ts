@@ -6,7 +6,7 @@ import { atLeast, beforeAnd, beforeOthers, type Context, handledAs } from './con
 import { hideMessages } from './redirections.ts';
 
 /** Where some code stands. */
-export interface Place {
+export interface CodePosition {
   readonly contexts: Contexts;
   /** The command that runs next reads `$PIPESTATUS`, which a check would overwrite. */
   readonly keepsStatus: boolean;
@@ -14,17 +14,20 @@ export interface Place {
   readonly endsJob?: boolean;
 }
 
-export function change(place: Place, derive: (context: Context) => Context): Place {
+export function change(place: CodePosition, derive: (context: Context) => Context): CodePosition {
   return { ...place, contexts: place.contexts.map(derive) };
 }
 
 /** Returns whether bash may run this program in the process of the job itself, which any check after it would prevent. */
-export function takesPlaceOfJob(node: PipelineNode, { endsJob }: Place): node is Command {
+export function takesPlaceOfJob(node: PipelineNode, { endsJob }: CodePosition): node is Command {
   return endsJob === true && node.type === 'Command' && !/^(?:wait|eval)$/.test(nameCommand(node));
 }
 
 /** Returns the place of each statement in a list. */
-export function placeStatements(statements: readonly Statement[], place: Place): readonly Place[] {
+export function placeStatements(
+  statements: readonly Statement[],
+  place: CodePosition,
+): readonly CodePosition[] {
   let rest = place;
   let isWaived = false;
   return statements.map((statement, index) => {
@@ -40,7 +43,7 @@ export function placeStatements(statements: readonly Statement[], place: Place):
 }
 
 /** Returns the place of the statement before `next`. A look at `$?` handles its failure. */
-function placeBefore(next: Statement, place: Place): Place {
+function placeBefore(next: Statement, place: CodePosition): CodePosition {
   const keepsStatus = beginsByReading('PIPESTATUS', next);
   const isHandled = keepsStatus || beginsByReading('?', next);
   const derive = (context: Context) =>
@@ -73,7 +76,7 @@ function findEnding(node: Statement['command'] | undefined): string {
 }
 
 /** Returns the place of the code to which the command's redirections apply. */
-export function redirect(place: Place, node: CommandNode): Place {
+export function redirect(place: CodePosition, node: CommandNode): CodePosition {
   return change(place, (context) => ({
     ...context,
     hidesMessages: hideMessages(listRedirections(node), context.hidesMessages),

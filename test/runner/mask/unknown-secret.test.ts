@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are bash
 import { describe, expect, test } from 'vitest';
 import {
-  mayHoldUnknownSecret,
+  mayContainUnknownSecret,
   secretPlaceholders,
   sourcesOf,
   uses,
@@ -29,12 +29,12 @@ test.each([
 ])(
   'the output for `%s` with the captures %j may hold an unknown secret: %s',
   (sample, captured, may) => {
-    expect(mayHoldUnknownSecret(stepExpecting(sample), { ...passed, captured })).toBe(may);
+    expect(mayContainUnknownSecret(stepExpecting(sample), { ...passed, captured })).toBe(may);
   },
 );
 
 test('output that was withheld once stays withheld', () => {
-  expect(mayHoldUnknownSecret(stepExpecting('a'), { ...passed, isWithheld: true })).toBe(true);
+  expect(mayContainUnknownSecret(stepExpecting('a'), { ...passed, isWithheld: true })).toBe(true);
 });
 
 test.each([

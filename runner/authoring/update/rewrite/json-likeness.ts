@@ -35,15 +35,15 @@ function valuesOf(pattern: JsonPattern): {
 }
 
 /** Every placeholder asserts something, at least a type. */
-export function holdsAssertion(pattern: JsonPattern): boolean {
+export function hasAssertion(pattern: JsonPattern): boolean {
   switch (pattern.kind) {
     case 'literal':
       return false;
     case 'placeholder':
       return true;
     case 'object':
-      return pattern.members.some(([, member]) => holdsAssertion(member));
+      return pattern.members.some(([, member]) => hasAssertion(member));
     case 'array':
-      return pattern.items.some((item) => item.kind === 'rest' || holdsAssertion(item));
+      return pattern.items.some((item) => item.kind === 'rest' || hasAssertion(item));
   }
 }

@@ -2,7 +2,7 @@
 import type { JsonPattern } from '../../../model/expectation.ts';
 import { type AlignStep, align, alike } from './align.ts';
 import { ArrayEdits } from './array-edits.ts';
-import { holdsAssertion, likenessTo } from './json-likeness.ts';
+import { hasAssertion, likenessTo } from './json-likeness.ts';
 import type { LiteralContext } from './literal.ts';
 import type { Edit } from './page-text.ts';
 import { renderJson } from './render-json.ts';
@@ -94,7 +94,7 @@ class JsonWriter implements JsonUpdate {
       this.#object(sample, pattern, observed, path);
     } else if (pattern.kind === 'array' && sample.kind === 'array' && observed.kind === 'array') {
       this.#array(sample, pattern, observed, path);
-    } else if (holdsAssertion(pattern)) {
+    } else if (hasAssertion(pattern)) {
       this.undecided.push({ path, offset: sample.offset, reason, as: 'anything' });
     } else {
       this.#replace(sample, observed, path);
@@ -217,7 +217,7 @@ class JsonWriter implements JsonUpdate {
       reason: 'No item of the output matches this one',
     };
     if (step.kind !== 'change') {
-      return rests.length > 0 || holdsAssertion(item) ? stuck : { kind: 'drop', expected };
+      return rests.length > 0 || hasAssertion(item) ? stuck : { kind: 'drop', expected };
     }
     const observed = at.observed.items[step.observed];
     if (observed === undefined) return stuck;

@@ -32,8 +32,8 @@ export async function approveCommand(
   const settings = await loadConfig(options.config, io.cwd);
   const env = environmentOf({ settings }, io);
   const host = findLockHost(resolveTarget(id.target, settings.config), env, io.cwd);
-  const place = { id, host, signal: io.signal };
-  const request = await readRequest(place);
+  const mailbox = { id, host, signal: io.signal };
+  const request = await readRequest(mailbox);
   const who = findPerson(io);
   if (who === request.first)
     throw new UserError(
@@ -64,7 +64,7 @@ export async function approveCommand(
     await io.stderr.write(choices ? 'Not answered.\n' : 'Not approved.\n');
     return exitCodes.interrupted;
   }
-  await answerRequest(place, { who, ...answer });
+  await answerRequest(mailbox, { who, ...answer });
   await io.stderr.write(
     `${choices ? 'Answered' : 'Approved'}. ${request.isAssistant ? 'Tell the assistant to continue' : 'The run goes on'}.\n`,
   );

@@ -106,8 +106,8 @@ export class Approvals {
     const { hasConsent, by = [] } = this.#said;
     const first = hasConsent && (by[0] ?? this.operator);
     const id = createRequestId(plan.target?.name ?? localTarget);
-    const address = { id, host: findLockHost(plan.target, env, io.cwd), signal: io.signal };
-    const posted = await postRequest(address, {
+    const mailbox = { id, host: findLockHost(plan.target, env, io.cwd), signal: io.signal };
+    const posted = await postRequest(mailbox, {
       ...this.#describe(visit, briefing),
       ...more,
       first,

@@ -27,16 +27,19 @@ export interface PostedRequest {
   readonly withdraw: () => Promise<void>;
 }
 
-interface Place {
+interface Mailbox {
   readonly id: RequestId;
   readonly host: LockHost;
   readonly signal: AbortSignal;
 }
 
 /** Throws a `HostTrouble` if the host cannot be reached. */
-export async function postRequest(place: Place, request: ApprovalRequest): Promise<PostedRequest> {
-  const { id } = place;
-  const { shell, mark, answer } = start(place, [
+export async function postRequest(
+  mailbox: Mailbox,
+  request: ApprovalRequest,
+): Promise<PostedRequest> {
+  const { id } = mailbox;
+  const { shell, mark, answer } = start(mailbox, [
     'trap \'rm -f -- "$request"\' EXIT; trap exit HUP TERM PIPE',
     `printf '%s\\n' ${seal(id, request)} >"$request" && echo "$mark posted" || exit`,
     // A line of input says that an answer counts. The end of the input withdraws the request.
@@ -64,27 +67,27 @@ export async function postRequest(place: Place, request: ApprovalRequest): Promi
   const said = await answer;
   if (said === 'posted') return { approval, withdraw: () => endShell(shell) };
   await endShell(shell);
-  throw describeTrouble('Cannot leave the request for approval', place, said);
+  throw describeTrouble('Cannot leave the request for approval', mailbox, said);
 }
 
-export async function readRequest(place: Place): Promise<ApprovalRequest> {
-  const said = await ask(place, [
+export async function readRequest(mailbox: Mailbox): Promise<ApprovalRequest> {
+  const said = await ask(mailbox, [
     '[[ -f $request && $(tail -n 1 "$request") != taken ]] || { echo "$mark gone"; exit; }',
     'read -r line <"$request" && echo "$mark request $line"',
   ]);
-  if (said === 'gone') throw describeGone(place.id);
-  const request = requestSchema.safeParse(unseal(place.id, said.replace(/^request /, '')));
+  if (said === 'gone') throw describeGone(mailbox.id);
+  const request = requestSchema.safeParse(unseal(mailbox.id, said.replace(/^request /, '')));
   if (request.success) return request.data;
-  throw describeTrouble('Cannot read the request', place, said);
+  throw describeTrouble('Cannot read the request', mailbox, said);
 }
 
 /** Resolves when the run has taken the approval, and throws if it does not. */
-export async function answerRequest(place: Place, answer: ApprovalAnswer): Promise<void> {
-  const said = await ask(place, [
+export async function answerRequest(mailbox: Mailbox, answer: ApprovalAnswer): Promise<void> {
+  const said = await ask(mailbox, [
     'own=$request.$$',
     'trap \'rm -f -- "$own"\' EXIT; trap exit HUP TERM PIPE',
     '[[ -f $request && $(tail -n 1 "$request") != taken ]] || { echo "$mark gone"; exit; }',
-    `printf '%s\\n' ${seal(place.id, answer)} >"$own" || exit`,
+    `printf '%s\\n' ${seal(mailbox.id, answer)} >"$own" || exit`,
     'while (( SECONDS < 20 )); do',
     '  state=$(tail -n 1 "$request" 2>/dev/null) || { echo "$mark gone"; exit; }',
     '  [[ $state == taken ]] && { echo "$mark taken"; exit; }',
@@ -92,18 +95,18 @@ export async function answerRequest(place: Place, answer: ApprovalAnswer): Promi
     'done',
     'echo "$mark The run does not answer"',
   ]);
-  if (said === 'gone') throw describeGone(place.id);
-  if (said !== 'taken') throw describeTrouble('The approval has not arrived', place, said);
+  if (said === 'gone') throw describeGone(mailbox.id);
+  if (said !== 'taken') throw describeTrouble('The approval has not arrived', mailbox, said);
 }
 
-function start({ id, host, signal }: Place, lines: readonly string[]) {
+function start({ id, host, signal }: Mailbox, lines: readonly string[]) {
   const mark = randomWord();
   const prelude = [`mark=${mark} request=$folder/${nameFile(id)}`, 'umask 022; set -o noclobber'];
   return { ...startScript(host, [...prelude, ...lines], mark, signal), mark };
 }
 
-async function ask(place: Place, lines: readonly string[]): Promise<string> {
-  const { shell, answer } = start(place, lines);
+async function ask(mailbox: Mailbox, lines: readonly string[]): Promise<string> {
+  const { shell, answer } = start(mailbox, lines);
   return await answer.finally(() => endShell(shell));
 }
 
@@ -114,7 +117,7 @@ function describeGone(id: RequestId): UserError {
   );
 }
 
-function describeTrouble(what: string, { id, host }: Place, said: string): HostTrouble {
+function describeTrouble(what: string, { id, host }: Mailbox, said: string): HostTrouble {
   const command = [...host.prefix, 'bash'].join(' ');
   const cause = new Error(safeLine(said).slice(0, 500));
   return new HostTrouble(`${what} on \`${id.target}\` with \`${command}\``, cause);

@@ -40,7 +40,7 @@ export function readStepStatuses(journal: Journal): ReadonlyMap<string, StepStat
   return all;
 }
 
-/** By step, those of this page and round. Of a loop that has ended, the first round that did not hold counts. */
+/** By step, those of this page and round. Of a loop that has ended, the first round that did not pass counts. */
 export function statusesNear(
   all: ReadonlyMap<string, StepStatus>,
   here: StepPlace,

@@ -17,7 +17,7 @@ export async function closeRun(id: string, pages: LockedPages): Promise<readonly
   // A run that is still at work has the lock.
   const locks = pages.plan.target && new RunLocks(pages, closer);
   try {
-    await locks?.hold(pages.plan.runbook.file);
+    await locks?.acquire(pages.plan.runbook.file);
     const target = new TargetMemory(pages, locks);
     const page = target.locate(pages.plan.runbook.file);
     const { open } = target.join(target.listJournals(), await target.readMarks());

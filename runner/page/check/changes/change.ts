@@ -1,10 +1,10 @@
 // What the recognisers of single tools take and return.
 import type { RecognisedChange } from '../../../model/runbook.ts';
 import type { Call } from '../shell/inner-commands.ts';
-import type { Place } from '../shell/scope.ts';
+import type { PathKind } from '../shell/scope.ts';
 
 /** Undefined if the call is not known to change anything. `folder` is where relative paths lead. */
-export type Recogniser = (call: Call, folder: Place) => RecognisedChange | undefined;
+export type Recogniser = (call: Call, folder: PathKind) => RecognisedChange | undefined;
 
 export function mutating(command: string): RecognisedChange {
   return { risk: 'mutating', command };

@@ -2,7 +2,7 @@
 import type { RecognisedChange } from '../../../model/runbook.ts';
 import { type Call, optionValue } from '../shell/inner-commands.ts';
 import { readOptions } from '../shell/program.ts';
-import { type Place, placeOf } from '../shell/scope.ts';
+import { type PathKind, placeOf } from '../shell/scope.ts';
 import { destructive, mutating, type Recogniser, textsOf } from './change.ts';
 
 interface FileTool {
@@ -63,7 +63,7 @@ export const fileChange: Recogniser = (call, folder) => {
     /^[^/]+:/.test(path) && !/^[$`]/.test(path) ? 'system' : placeOf(path, folder),
   );
   const isCopy = tool.changes === 'last' && tool.needs === undefined;
-  const isHarmless = (place: Place): boolean =>
+  const isHarmless = (place: PathKind): boolean =>
     isOwn(place) ||
     (place === 'temporary' && isCopy) ||
     (tool.isOutput === true && place !== 'system' && call.caller !== 'sudo');
@@ -74,7 +74,7 @@ export const fileChange: Recogniser = (call, folder) => {
   return mutating(tool.needs ? `${call.name} -i` : call.name);
 };
 
-function isOwn(place: Place): boolean {
+function isOwn(place: PathKind): boolean {
   return place === 'scratch' || place === 'device';
 }
 
@@ -88,12 +88,13 @@ function pathsOf({ name, args }: Call, { letters = '', changes }: FileTool): rea
   return folder === undefined ? operands.slice(-1) : [folder.text];
 }
 
-function otherChange(call: Call, folder: Place): RecognisedChange | undefined {
+function otherChange(call: Call, folder: PathKind): RecognisedChange | undefined {
   const { name, args } = call;
   const texts = textsOf(call);
   const areOwn = (paths: readonly string[]): boolean =>
     paths.length > 0 && paths.every((path) => isOwn(placeOf(path, folder)));
-  const into = (option: RegExp): Place => placeOf(optionValue(args, option)?.text ?? '.', folder);
+  const into = (option: RegExp): PathKind =>
+    placeOf(optionValue(args, option)?.text ?? '.', folder);
   switch (name) {
     case 'dd': {
       const path = texts.find((text) => text.startsWith('of='))?.slice(3);

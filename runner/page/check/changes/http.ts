@@ -2,7 +2,7 @@
 import type { RecognisedChange } from '../../../model/runbook.ts';
 import { type Call, optionValue } from '../shell/inner-commands.ts';
 import { optionsOf } from '../shell/known-options.ts';
-import { type Place, placeOf } from '../shell/scope.ts';
+import { type PathKind, placeOf } from '../shell/scope.ts';
 import { mutating, type Recogniser, textsOf } from './change.ts';
 
 const writing = /^(?:POST|PUT|PATCH|DELETE|PURGE)$/i;
@@ -50,7 +50,7 @@ function wgetMethod({ args }: Call): string {
   return optionValue(args, /^--method$/)?.text ?? (hasBody ? 'POST' : 'GET');
 }
 
-function downloadChange({ name, args }: Call, folder: Place): RecognisedChange | undefined {
+function downloadChange({ name, args }: Call, folder: PathKind): RecognisedChange | undefined {
   const option = name === 'curl' ? /^(?:-[fsSLk]*o|--output)$/ : /^(?:-q?O|--output-document)$/;
   const path = optionValue(args, option)?.text;
   if (path === undefined || placeOf(path, folder) !== 'system') return undefined;

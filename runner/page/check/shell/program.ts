@@ -73,7 +73,7 @@ export function readOptions(
     const word = args[index];
     if (word === undefined) break;
     const { text } = word;
-    if (mayHoldOptions(word)) isOpen = true;
+    if (mayContainOptions(word)) isOpen = true;
     const isOption = /^-./.test(text) && text !== '--';
     if (text === '--' || (!isOption && stop)) {
       for (const rest of args.slice(text === '--' ? index + 1 : index)) operands.push(rest);
@@ -100,6 +100,6 @@ export function readOptions(
 }
 
 /** `$OPTIONS` or `"${OPTIONS[@]}"`: one word here, but any number of words at run time. */
-function mayHoldOptions({ text, variables }: ShellWord): boolean {
+function mayContainOptions({ text, variables }: ShellWord): boolean {
   return /\[@\]/.test(text) || variables.some(({ isQuoted }) => !isQuoted);
 }

@@ -3,7 +3,7 @@ import type { ShellCommand } from './commands.ts';
 import type { ShellExpansion, ShellWord } from './word.ts';
 
 /** `scratch`: made by a `mktemp` of the page. `start`: relative to the folder in which the run began. */
-export type Place = 'scratch' | 'device' | 'temporary' | 'start' | 'system';
+export type PathKind = 'scratch' | 'device' | 'temporary' | 'start' | 'system';
 
 /** Longer values are treated as unknown, so that `A=$A$A` cannot exhaust the memory. */
 const longestValue = 20_000;
@@ -14,7 +14,7 @@ export class Scope {
   variables = new Map<string, ShellWord>();
   /** `$1`, `$2` and so on. Undefined: not known. */
   positionals: readonly ShellWord[] | undefined;
-  folder: Place = 'start';
+  folder: PathKind = 'start';
 
   /** For another shell, whose assignments do not come back. */
   fork(): Scope {
@@ -73,7 +73,7 @@ export class Scope {
 }
 
 /** Where a path leads from a folder. Known values have been filled in. */
-export function placeOf(path: string, folder: Place): Place {
+export function placeOf(path: string, folder: PathKind): PathKind {
   if (
     /^(?:-$|[<>]\(|\/dev\/(?:null|zero|tty|std(?:out|err)|fd\/\d+)$|\/dev\/(?:tcp|udp)\/)/.test(
       path,

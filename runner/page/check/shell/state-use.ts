@@ -13,7 +13,7 @@ export interface StateUse {
   readonly made: Set<string>;
 }
 
-interface Place {
+interface StateScope {
   readonly use: StateUse;
   /** Every name defined so far, also in subshells. */
   readonly own: Set<string>;
@@ -32,7 +32,7 @@ export function readStateUse(code: string): StateUse {
   return use;
 }
 
-function visit(node: SyntaxNode, outer: Place): void {
+function visit(node: SyntaxNode, outer: StateScope): void {
   const isBackground = node.type === 'Statement' && node.background === true;
   const isApart =
     /^(?:Subshell|CommandExpansion|ProcessSubstitution|Function)$/.test(node.type) ||
@@ -60,16 +60,16 @@ function visit(node: SyntaxNode, outer: Place): void {
   if (isBackground) for (const name of ['$!', 'wait', 'jobs']) define(name, outer);
 }
 
-function define(name: string, { use, own, isLasting }: Place): void {
+function define(name: string, { use, own, isLasting }: StateScope): void {
   own.add(name);
   if (isLasting) use.defined.add(name);
 }
 
-function need(name: string, { pos, end }: SyntaxNode, { use, own }: Place): void {
+function need(name: string, { pos, end }: SyntaxNode, { use, own }: StateScope): void {
   if (!own.has(name) && !use.needed.has(name)) use.needed.set(name, { start: pos, end });
 }
 
-function noteCommand(node: Command, place: Place): void {
+function noteCommand(node: Command, place: StateScope): void {
   const program = node.name?.value ?? '';
   if (node.name) need(program, node.name, place);
   const args = (node.name ? node.suffix : node.prefix).flatMap((part) => {

@@ -1,7 +1,7 @@
 // Follows a step through wrappers, functions and further shells, and lists what it would do. Nothing is run.
 import { readCommands, type ShellCommand } from './commands.ts';
 import { type Call, type Inner, innerOf } from './inner-commands.ts';
-import { joinWords, type Place, placeOf, type Scope, sliceWord } from './scope.ts';
+import { joinWords, type PathKind, placeOf, type Scope, sliceWord } from './scope.ts';
 import type { ShellWord } from './word.ts';
 
 /** Offsets in the step's code. */
@@ -12,9 +12,9 @@ export interface Offsets {
 
 /** `at` is the command of the step itself that leads to it. */
 export type Traced = { readonly at: Offsets } & (
-  | { readonly kind: 'call'; readonly call: Call; readonly folder: Place }
+  | { readonly kind: 'call'; readonly call: Call; readonly folder: PathKind }
   /** A redirection into a file. */
-  | { readonly kind: 'write'; readonly path: string; readonly place: Place }
+  | { readonly kind: 'write'; readonly path: string; readonly place: PathKind }
   /** Text that another shell reads as commands. */
   | { readonly kind: 'script'; readonly reader: string; readonly script: ShellWord }
 );
