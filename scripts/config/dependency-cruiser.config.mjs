@@ -20,7 +20,7 @@ const phases = [
   'authoring/vacuity/examine',
 ];
 const sharedByPhases =
-  'model/|page/(?:bash|sql)/|mask/secrets\\.ts$|system/(?:colors|random-word)\\.ts$';
+  'model/|page/(?:bash|sql)/|mask/secrets\\.ts$|system/(?:colors|ctrl-c|random-word)\\.ts$';
 const tools = [
   '@20minutes/s3rver',
   '@axe-core/playwright',
