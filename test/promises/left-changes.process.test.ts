@@ -17,6 +17,7 @@ import { runCli, startCli } from '../runner/cli/run-cli.ts';
 import { inFolder } from '../runner/consent/person.ts';
 import { journalPath } from '../runner/incident/guide/guide-page.ts';
 import { table } from '../runner/plan/walk/walk-pages.ts';
+import { connect } from '../runner/servers/mcp/assistant.ts';
 import { patience } from '../support/chat.ts';
 import { scratchFolder } from '../support/scratch.ts';
 
@@ -72,6 +73,29 @@ describe('after a change whose verification has failed', () => {
     expect(alice.effects()).toEqual(effects);
     expect(await bob.runbook(run)).toMatchObject({ exitCode: 0, effects: ['change'] });
     expect((await alice.runbook(run)).exitCode).toBe(0);
+  });
+
+  test('a person repeats it only by a word of its own, and a run that then ends well frees the page', async () => {
+    const { alice, bob, heal, listMarks } = await checkOutTwice(change + verify);
+    await alice.runbook(run);
+    expect(await guide(bob.folder, 'a.md --target here')).toContain('--close');
+    expect(bob.effects()).toEqual([]);
+    const words = ['guide', 'a.md', '--target', 'here', '--yes-read-only'];
+    const answers = ['anyway', 'y'];
+    await inFolder(bob.folder, words, () => answers.shift());
+    expect([bob.effects(), listMarks()]).toEqual([['change'], [expect.stringMatching(/closure/)]]);
+    heal();
+    expect((await alice.runbook(run)).exitCode).toBe(0);
+  });
+
+  test('an assistant does not repeat it', async () => {
+    const { alice, bob } = await checkOutTwice(change + verify);
+    await alice.runbook(run);
+    const { call } = await connect(bob.folder, ['--target', 'here'], { path: 'a.md' });
+    const { data } = await call('start_runbook', { page: 'a.md' });
+    const { text } = await call('run_step', { run: data['run'], step: 'change' });
+    expect([text, bob.effects()]).toEqual([expect.stringContaining('not repeated unasked'), []]);
+    expect((await call('end_run', { run: data['run'] })).text).toContain('--close');
   });
 
   test('a rollback by a colleague frees the page for both', async () => {

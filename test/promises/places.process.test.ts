@@ -48,6 +48,12 @@ const scale = (name: string) =>
 const verify = fence('bash name=verify risk=read-only', 'test -e healthy');
 const inStaging = (name: string) => `${name} https://staging.invalid shop`;
 
+/** The person agrees to each step, and overrides nothing. */
+function agree(prompt: string): string | undefined {
+  if (/^Enter.run/.test(prompt)) return '';
+  return /^y.run/.test(prompt) ? 'y' : undefined;
+}
+
 async function openProject(body: string, target = 'here') {
   const project = await livePage(body, '', {
     kubeconfig: writeKubeConfig('production', { production, staging }),
@@ -62,12 +68,10 @@ async function openProject(body: string, target = 'here') {
     ...project,
     run: (env = {}) => project.runbook(`run a.md --target ${target}`, { KUBECONFIG, ...env }),
     guide: (mode: string, env = {}) =>
-      inFolder(
-        folder,
-        ['guide', 'a.md', '--target', target, '--yes-read-only', mode],
-        (prompt) => (/^y.run/.test(prompt) ? 'y' : undefined),
-        { KUBECONFIG, ...env },
-      ),
+      inFolder(folder, ['guide', 'a.md', '--target', target, '--yes-read-only', mode], agree, {
+        KUBECONFIG,
+        ...env,
+      }),
     heal: () => writeFileSync(join(folder, 'healthy'), ''),
     setKubeConfig: (text: string) => writeFileSync(KUBECONFIG, text),
     readKubeConfig: () => readFileSync(KUBECONFIG, 'utf8'),
@@ -103,6 +107,21 @@ describe('Kubernetes', () => {
     expect(await project.guide('--resume')).not.toContain('withholds');
     await project.guide('--undo');
     expect(project.effects()).toEqual([inStaging('a'), inStaging('undo-a')]);
+  });
+
+  test.each([
+    ['no context', { production }],
+    ['contexts of several users', { production, a: staging, b: { ...staging, user: 'admin' } }],
+  ])('with %s for its cluster, a step waits for a person who sees both', async (_, contexts) => {
+    const project = await openProject(switchTo('staging') + scale('a') + verify + scale('b'));
+    await project.run();
+    project.heal();
+    project.setKubeConfig(writeKubeConfig('production', contexts));
+    for (const mode of ['--resume', '--resume', '--undo'])
+      expect(await project.guide(mode)).toMatch(
+        /has worked with .*staging.invalid.*production.invalid/s,
+      );
+    expect(project.effects()).toEqual([inStaging('a')]);
   });
 
   test('the undo of a row goes back to its cluster, and the run returns to its own', async () => {
