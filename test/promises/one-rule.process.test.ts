@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readIfThere } from '../runner/cli/run-cli.ts';
 import { scratchFolder } from '../support/scratch.ts';
-import { isReplay, scheduleSeeds } from '../support/seeds.ts';
+import { firstSeed, isReplay, scheduleSeeds } from '../support/seeds.ts';
 import { openBrowser } from './one-rule/browser-way.ts';
 import { Model, type Way } from './one-rule/model.ts';
 import { inThisProcess, type Programs, realPrograms } from './one-rule/programs.ts';
@@ -13,7 +13,32 @@ import { act, drawStory, type Story, writeConfig, writePage } from './one-rule/s
 import { playGuide, playMcp, playRun } from './one-rule/terminal-ways.ts';
 
 const ways = ['run', 'guide', 'mcp', 'browser'] as const;
-const seeds = scheduleSeeds(12, 300);
+const obstacles = ['refusal', 'value', 'hold', 'leftover', 'second-person'];
+const events = ['change-answer', 'skip', 'kill', 'resume', 'undo'];
+
+/** Resolves to a seed for each obstacle and event, whose story has it in the guide. */
+async function findTellingSeeds(): Promise<readonly number[]> {
+  const wanted = new Set([...obstacles, ...events]);
+  const found: number[] = [];
+  for (let seed = firstSeed; wanted.size > 0; seed++) {
+    if (seed > firstSeed + 1000) throw new Error(`No story has ${[...wanted].join(' or ')}`);
+    const met = new Model(await drawStory(seed), 'guide')
+      .listSittings()
+      .flatMap((each) => [
+        ...each.obstacles,
+        each.mode,
+        each.end,
+        ...each.moves.map(({ action }) => action),
+      ]);
+    const [rarest] = wanted.intersection(new Set(met));
+    if (wanted.delete(rarest)) found.push(seed);
+  }
+  return found;
+}
+
+const seeds = isReplay
+  ? [firstSeed]
+  : new Set([...(await findTellingSeeds()), ...scheduleSeeds(0, 300)]);
 
 /** Resolves to the first difference between one way and the model, if there is one. */
 async function findDifference(story: Story, way: Way, programs: Programs) {
@@ -46,21 +71,10 @@ async function expectAgreement(seed: number, programs: Programs): Promise<void> 
   expect(differences.length, differences.map((text) => `SEED=${seed}: ${text}`).join('\n')).toBe(0);
 }
 
-test.each(seeds)('all four ways do what the model allows, with the seed %i', (seed) =>
+test.each([...seeds])('all four ways do what the model allows, with the seed %i', (seed) =>
   expectAgreement(seed, inThisProcess),
 );
 
 test.each(scheduleSeeds(2, 10))('so do the real programs, with the seed %i', (seed) =>
   expectAgreement(seed, realPrograms),
 );
-
-test.skipIf(isReplay)('the stories meet every obstacle, and also get past them', async () => {
-  const stories = await Promise.all(seeds.map(drawStory));
-  const sittings = stories.flatMap((story) =>
-    ways.flatMap((way) => new Model(story, way).listSittings()),
-  );
-  expect(new Set(sittings.flatMap(({ obstacles }) => obstacles))).toEqual(
-    new Set(['refusal', 'value', 'hold', 'leftover', 'second-person']),
-  );
-  expect(sittings.flatMap(({ effects }) => effects).length).toBeGreaterThan(sittings.length);
-});
