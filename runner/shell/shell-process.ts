@@ -84,7 +84,7 @@ export class ShellProcess {
       });
     });
     this.exited = new Promise((resolve) => {
-      // Not execa's result, which waits for the streams too: a background process may hold them open.
+      // Not `close`, which waits for the streams too: a background process may hold them open.
       this.#child.once('exit', (exitCode, signal) => resolve({ exitCode, signal }));
       void startFailure.then((reason) => {
         this.#spawnError = reason;

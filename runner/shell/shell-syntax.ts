@@ -1,6 +1,5 @@
 // Asks bash about code that it would misinterpret silently. For an unterminated here-document bash only prints a warning,
 // ignores the rest of the script and ends with 0. A syntax error ends with 2, like the answer of many programs.
-import { execa } from 'execa';
 
 export interface SyntaxProblem {
   /** A sentence without a full stop. */
@@ -19,6 +18,8 @@ export async function findSyntaxProblem(
   expectsFailure: boolean,
 ): Promise<SyntaxProblem | undefined> {
   if (!expectsFailure && !/<<(?!<)/.test(code.replaceAll('<<<', ''))) return undefined;
+  // Few steps get this far, so the others do not wait for the library.
+  const { execa } = await import('execa');
   // Standard input instead of a file, because the step before may have emptied the temporary folder.
   const { stderr: words = '' } = await execa(
     'bash',

@@ -6,8 +6,17 @@ export type Substitution = Extract<SyntaxNode, { readonly script: unknown }>;
 
 type Code = Statement | Statement['command'];
 
-/** Returns the nodes directly below this one. The parser makes some on demand, and `toJSON` has them all. */
+/** Each command is asked about many times, and finding its children is most of that work. */
+const knownChildren = new WeakMap<SyntaxNode, readonly SyntaxNode[]>();
+
 function listChildren(node: SyntaxNode): readonly SyntaxNode[] {
+  const children = knownChildren.get(node) ?? findChildren(node);
+  knownChildren.set(node, children);
+  return children;
+}
+
+/** Returns the nodes directly below this one. The parser makes some on demand, and `toJSON` has them all. */
+function findChildren(node: SyntaxNode): readonly SyntaxNode[] {
   const fields = 'toJSON' in node && typeof node.toJSON === 'function' ? node.toJSON() : node;
   const children: SyntaxNode[] = [];
   for (const field of Object.values(fields)) {

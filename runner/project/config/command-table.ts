@@ -3,7 +3,6 @@ import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { UserError } from '../../errors.ts';
 import { importUrl } from '../../system/import-url.ts';
-import { commandTableSchema } from './config-schema.ts';
 import type { CommandTable } from './runbook-config.ts';
 
 /** `key` names it in the config, for messages. `folder` is that of the config file. */
@@ -16,6 +15,7 @@ export async function loadCommandTable(
   const module = await importUrl(pathToFileURL(resolve(folder, given))).catch((error: Error) => {
     throw new UserError(`\`${given}\` in \`${key}\` could not be loaded: ${error.message}`);
   });
+  const { commandTableSchema } = await import('./config-schema.ts');
   const { data } = commandTableSchema.safeParse(module['commands']);
   if (data !== undefined) return data;
   throw new UserError(

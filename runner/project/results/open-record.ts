@@ -8,7 +8,6 @@ import type { RunInputs } from '../../model/report.ts';
 import { hasFinished, hasPassed, type RunbookReport } from '../../model/report.ts';
 import { routedSteps } from '../../model/route.ts';
 import { listAuditSteps } from '../../model/scenario.ts';
-import { runbookReportSchema } from '../../model/schemas/report.ts';
 import { digest } from '../../page/digests.ts';
 import { defaultRecord, readRecords } from '../../results/files/committed-record.ts';
 import {
@@ -51,7 +50,7 @@ export class OpenedRecord {
   readonly #environment: Readonly<Record<string, string>>;
   readonly #notes = new Set<string>();
   readonly #listEnds: ((plan: Plan) => readonly RecordedEnd[]) | undefined;
-  #reused: ReadonlyMap<Plan, JudgedTest> = new Map();
+  readonly #passes = new Map<Plan, RunbookReport | undefined>();
   #hasJudged = false;
   #committed: readonly RecordedRun[] | undefined;
 
@@ -90,8 +89,8 @@ export class OpenedRecord {
   }
 
   /** Those of these tests that hold are then reported, and not executed. */
-  reuse(tests: readonly JudgedTest[]): void {
-    this.#reused = new Map(tests.map((test) => [test.plan, test]));
+  async reuse(tests: readonly JudgedTest[]): Promise<void> {
+    for (const test of tests) this.#passes.set(test.plan, await this.#readPass(test));
   }
 
   /** Returns what a run has to collect for the record, and the ends that it is held to. */
@@ -124,27 +123,31 @@ export class OpenedRecord {
     return inputs;
   }
 
-  /** Returns the report that stands in for a reused test. That of a run that holds does not suit an edited page. */
+  /** Returns the report that stands in for a reused test. */
   findPass(plan: Plan): RunbookReport | undefined {
-    const test = this.#reused.get(plan);
-    const [run] = test && holds(test) ? test.runs : [];
-    const { reusable }: Partial<LocalRun> = run?.isEdited === false ? run.recorded : {};
-    if (reusable?.system !== this.#describeSystem()) return undefined;
-    return runbookReportSchema.safeParse(reusable.report).data;
+    return this.#passes.get(plan);
   }
 
-  /** Returns the report of the control's last run, if that still holds. */
-  findControl(plan: Plan): RunbookReport | undefined {
+  /** Resolves to the report of the control's last run, if that still holds. */
+  async findControl(plan: Plan): Promise<RunbookReport | undefined> {
     const surroundings = this.#rely()(plan);
     const controls = readLocalControls(this.#settings.folder, this.#nameTest(plan));
     const kept = controls.find(({ kind }) => kind === plan.variant);
     if (kept === undefined || !controlHolds(plan, kept.inputs, surroundings)) return undefined;
-    return runbookReportSchema.safeParse(kept.report).data;
+    return await parseReport(kept.report);
   }
 
   /** Says what has kept runs out of the record. */
   listNotes(): readonly string[] {
     return [...this.#notes].map((note) => `note: ${note}`);
+  }
+
+  /** The report of a run that holds does not suit an edited page. */
+  async #readPass(test: JudgedTest): Promise<RunbookReport | undefined> {
+    const [run] = holds(test) ? test.runs : [];
+    const { reusable }: Partial<LocalRun> = run?.isEdited === false ? run.recorded : {};
+    if (reusable?.system !== this.#describeSystem()) return undefined;
+    return await parseReport(reusable.report);
   }
 
   /** Returns the inputs for a caller who relies on the record, and throws if they could not be read. */
@@ -222,6 +225,12 @@ function readCommittedRuns(pattern: string, root: string): readonly RecordedRun[
     if (isUserError(error)) return [];
     throw error;
   }
+}
+
+/** The schema takes longer to load than a short page takes to run, and most runs reuse nothing. */
+async function parseReport(stored: unknown): Promise<RunbookReport | undefined> {
+  const { runbookReportSchema } = await import('../../model/schemas/report.ts');
+  return runbookReportSchema.safeParse(stored).data;
 }
 
 function isSame(one: Surroundings, other: Surroundings): boolean {

@@ -7,6 +7,7 @@ import type { Step } from '../../model/runbook.ts';
 import { planKey, runKey } from '../../results/files/last-run.ts';
 import { readReportFile } from '../../results/files/read-report.ts';
 import type { RecordedRun } from '../../results/record/format.ts';
+import { readPageDigest } from '../../results/record/page-digest.ts';
 import { summarizeRuns } from '../../results/record/summarize.ts';
 import type { Io } from '../../system/io.ts';
 import type { LoadedConfig } from '../config/config.ts';
@@ -47,7 +48,7 @@ export async function readReportRuns(
     );
   for (const run of runbooks) requireWhole(file, run, plans.get(runKey(run, io.cwd)));
   const place = { root, cwd: io.cwd, env: io.env, keepsOutput: recordsOutput(config) };
-  const added = summarizeRuns({ ...report, runbooks }, place);
+  const added = summarizeRuns({ ...report, runbooks }, { ...place, readDigest: readPageDigest });
   const edited = added
     .flatMap((run) => Object.entries(run.pages))
     .find(([, { digest }]) => digest === '');

@@ -1,6 +1,5 @@
 // Turns the runs of a report into those of a record.
 
-import { existsSync } from 'node:fs';
 import { homedir, hostname, tmpdir } from 'node:os';
 import { relative, resolve } from 'node:path';
 import { maskRunbookReport } from '../../mask/mask-report.ts';
@@ -14,9 +13,6 @@ import {
   type StepReport,
 } from '../../model/report.ts';
 import type { Trace } from '../../model/trace.ts';
-import { digestSteps } from '../../page/digests.ts';
-import { readPageBytes } from '../../page/page-bytes.ts';
-import { parseRunbook } from '../../page/parse/parse-runbook.ts';
 import type { RecordedRun, RecordedStep } from './format.ts';
 import { removeProofs } from './without-proofs.ts';
 
@@ -29,12 +25,13 @@ export interface RecordPlace {
   readonly env?: Readonly<Record<string, string | undefined>>;
   /** Whether the config asks for the output of the steps. */
   readonly keepsOutput: boolean;
+  /** For a report that an older release may have written without digests. It loads the parser, which a run does without. */
+  readonly readDigest?: (path: string, sha256: string) => string;
 }
 
-/** An older report has no digests. Its page then gets an empty one, which matches no text, if it has been edited since. */
 export function summarizeRuns(
   { runbooks, environment }: Pick<RunReport, 'runbooks' | 'environment'>,
-  { root, cwd, env, keepsOutput }: RecordPlace,
+  { root, cwd, env, keepsOutput, readDigest }: RecordPlace,
 ): readonly RecordedRun[] {
   const masker = env && createMasker(env);
   const places = createPlaceMasker(root);
@@ -43,7 +40,7 @@ export function summarizeRuns(
   const digests = new Map<string, string>();
   const summarizePage = (run: RunbookReport, file: string, sha256: string) => {
     const digest =
-      run.digests?.[file] ?? digests.get(sha256) ?? readDigest(resolve(cwd, file), sha256);
+      run.digests?.[file] ?? digests.get(sha256) ?? readDigest?.(resolve(cwd, file), sha256) ?? '';
     digests.set(sha256, digest);
     const mayShow = (step: StepReport): boolean =>
       hasPassed(run) && step.refusal === undefined && !listTexts(step).some(isPrivate);
@@ -143,12 +140,6 @@ function relocate(trace: Trace, locate: (file: string) => string): Trace {
     visits: trace.visits.map((visit) => ({ ...visit, file: locate(visit.file) })),
     undos: trace.undos?.map((undo) => ({ ...undo, file: locate(undo.file) })),
   };
-}
-
-function readDigest(path: string, sha256: string): string {
-  if (!existsSync(path)) return '';
-  const { runbook } = parseRunbook({ path, text: readPageBytes(path) });
-  return runbook.sha256 === sha256 ? digestSteps(runbook) : '';
 }
 
 function summarizeStep(

@@ -43,7 +43,7 @@ export async function runControls(
   };
   const left: PlannedControl[] = [];
   for (const control of planned) {
-    const report = record?.findControl(control.plan);
+    const report = await record?.findControl(control.plan);
     const kept = report && control.judge(report);
     if (control.exemption) await add(control, { result: 'exempt', ...control.exemption });
     else if (kept?.result === 'can-fail') await add(control, { ...kept, reused: true });

@@ -19,6 +19,7 @@ import {
 } from '../../../results/files/report-choices.ts';
 import { reportRun } from '../../../results/files/report-run.ts';
 import { mergeReports } from '../../../results/merge-reports.ts';
+import { readPageDigest } from '../../../results/record/page-digest.ts';
 import { summarizeRuns } from '../../../results/record/summarize.ts';
 import { judgeRun } from '../../../system/exit-code.ts';
 import type { Io } from '../../../system/io.ts';
@@ -73,7 +74,7 @@ async function recordReport(
   noteOwnOutputs(root, outputs);
   const place = { root, cwd, keepsOutput: recordsOutput(config) };
   const runbooks = report.runbooks.filter(hasFinished);
-  const runs = summarizeRuns({ ...report, runbooks }, place);
+  const runs = summarizeRuns({ ...report, runbooks }, { ...place, readDigest: readPageDigest });
   for (const run of runs.filter((each) => hasFiles(each, root)))
     await addToLocalRecord(root, run).catch((error: unknown) => {
       throw new HostTrouble(`Cannot write \`${localRecordFolder}\``, error);

@@ -93,7 +93,7 @@ async function chooseAndRun(
   await using engine = new Engine({ ...prepared, options, io });
   const record = await engine.openRecord();
   const { reused = [], ...chosen } = await choosePlans(prepared, record, options, io);
-  record?.reuse(reused);
+  await record?.reuse(reused);
   return await runPlans({ ...prepared, ...chosen }, engine, choices, options, io);
 }
 
