@@ -1,5 +1,10 @@
 // `npm run bench [NAME…]`: measures the figures in the documentation. Each benchmark prints its own table. Compared
 // programs run alternately within one call, so ratios and minima are more reliable than single times.
+// `npm run bench -- --against COMMIT [ROW…]` compares how long people wait for this checkout and for that commit.
+import { parseArgs } from 'node:util';
+import { Checkouts } from './bench/against/checkouts.ts';
+import { defaultRows, rows } from './bench/against/rows.ts';
+import { printHeader } from './bench/against/table.ts';
 import { benchClusterGrowth } from './bench/cluster-growth.ts';
 import { benchClusterIdle } from './bench/cluster-idle.ts';
 import { benchClusterLoad } from './bench/cluster-load.ts';
@@ -26,13 +31,29 @@ const benchmarks: Readonly<Record<string, () => Promise<void>>> = {
   failover: benchFailover,
 };
 
-const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(benchmarks);
-for (const name of names) {
-  const run = benchmarks[name];
-  if (run === undefined) {
-    console.error(`Unknown benchmark \`${name}\`, expected ${Object.keys(benchmarks).join(', ')}`);
-    process.exit(2);
+/** Ends the process before anything is measured if a name is unknown. */
+function choose<Run>(table: Readonly<Record<string, Run>>, names: readonly string[]) {
+  return names.map((name) => {
+    const run = table[name];
+    if (run !== undefined) return { name, run };
+    console.error(`Unknown benchmark \`${name}\`, expected ${Object.keys(table).join(', ')}`);
+    return process.exit(2);
+  });
+}
+
+const { values, positionals } = parseArgs({
+  options: { against: { type: 'string' } },
+  allowPositionals: true,
+});
+if (values.against === undefined) {
+  const names = positionals.length > 0 ? positionals : Object.keys(benchmarks);
+  for (const { name, run } of choose(benchmarks, names)) {
+    console.log(`\n${name}`);
+    await run();
   }
-  console.log(`\n${name}`);
-  await run();
+} else {
+  const chosen = choose(rows, positionals.length > 0 ? positionals : defaultRows);
+  await using checkouts = new Checkouts(values.against);
+  printHeader();
+  for (const { run } of chosen) await run(checkouts);
 }
