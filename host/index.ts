@@ -149,4 +149,4 @@ export {
   writeProbesPrelude,
   writeUnitPrelude,
 } from './shell/script.ts';
-export { createSsh } from './shell/ssh.ts';
+export { createSsh, type Ran, type Run } from './shell/ssh.ts';

@@ -21,6 +21,8 @@ export type Examination = {
   readonly basics: (timeoutMs: number) => Promise<Transcript>;
   /** The same, but it also waits for what fills the volumes. */
   readonly basicsAndFillers: (timeoutMs: number) => Promise<Transcript>;
+  /** Resolves to all answers but the sample of the load, which takes a second, and ends the login. */
+  readonly allButLoad: () => Promise<Transcript>;
   /** Resolves to all answers. */
   readonly whole: () => Promise<Transcript>;
   readonly stop: () => void;
@@ -51,17 +53,24 @@ export function beginExamination(
   const ended = fleet
     .run(host, asRootIfAllowed, script, { onOutput, signal: giveUp.signal })
     .then(note);
+  let read: { readonly length: number; readonly sections: Sections } | undefined;
+  // Several callers ask for the same output, and a survey takes long to unpack.
+  const readOutput = (): Sections => {
+    const { length } = ran.out;
+    if (read?.length !== length) read = { length, sections: unpackSurvey(readSections(ran.out)) };
+    return read.sections;
+  };
   const transcribe = (): Transcript => ({
     host,
-    sections: unpackSurvey(readSections(ran.out)),
+    sections: readOutput(),
     between: [askedAt, answeredAt ?? Date.now()],
     ending: describeEnding(ran),
   });
-  const awaitSection = async (section: string, timeoutMs: number): Promise<Transcript> => {
+  const awaitSection = async (section: string, timeoutMs?: number): Promise<Transcript> => {
     let timer: NodeJS.Timeout | undefined;
     const arrived = new Promise<void>((resolve) => {
       const check = () => hasEnded(section) && resolve();
-      timer = setTimeout(resolve, timeoutMs);
+      if (timeoutMs !== undefined) timer = setTimeout(resolve, timeoutMs);
       waiting.add(check);
       check();
     });
@@ -72,6 +81,7 @@ export function beginExamination(
   return {
     basics: (timeoutMs) => awaitSection(shellDepths.basics, timeoutMs),
     basicsAndFillers: (timeoutMs) => awaitSection('fillers', timeoutMs),
+    allButLoad: () => awaitSection('asked').finally(() => giveUp.abort()),
     whole: () => ended.then(transcribe),
     stop: () => giveUp.abort(),
   };

@@ -71,17 +71,15 @@ function listDifferences(context: Context, hasPeer: boolean): readonly Change[] 
   });
 }
 
-/** An error names a file as the service has opened it, which may be by a link. */
-function listLinksTo(path: string, { files }: Snapshot): readonly string[] {
-  return [...files]
-    .filter(
-      ([link, { type, content }]) => type === 'l' && posix.resolve(link, '..', content) === path,
-    )
-    .map(([link]) => link);
+/** Returns the links by the paths that they lead to. An error names a file as the service has opened it, which may be by a link. */
+function groupLinks({ files }: Snapshot): ReadonlyMap<string, readonly string[]> {
+  const links = [...files].flatMap(([link, { type }]) => (type === 'l' ? link : []));
+  return Map.groupBy(links, (link) => posix.resolve(link, '..', files.get(link)?.content ?? ''));
 }
 
 function listRecentFiles(context: Context, known: readonly Change[]): readonly Change[] {
   const { now, used } = context;
+  const links = groupLinks(now);
   return [...now.files]
     .filter(([, { changedAt, content }]) => changedAt > now.at - recentSeconds && content !== '-')
     .filter(([path]) => !isGenerated(path) && !known.some((change) => change.path === path))
@@ -96,7 +94,7 @@ function listRecentFiles(context: Context, known: readonly Change[]): readonly C
         what: 'modified lately',
         diff: [],
         tie: isUsed ? usedFileTie : ties.none,
-        clues: [path, ...listLinksTo(path, now)],
+        clues: [path, ...(links.get(path) ?? [])],
         remedy,
       };
     });

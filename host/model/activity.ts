@@ -104,6 +104,7 @@ export function readActivity(
     ...lines,
     ...linesOf(sections, 'sockets'),
     ...linesOf(sections, 'counters'),
+    ...linesOf(sections, 'gauges'),
   ]);
   const at = Number(listRows('end')[0]?.[0]);
   const lacksCpus = listRows('unmeasured').some(([name]) => name === 'cpu');

@@ -9,28 +9,40 @@ sample_counters() {
   ss -HOtnie
 }
 
-# The groups of the units are found at any depth, because kubelet nests them. A group outside any unit counts by itself.
+# list_groups FILE prints the path of this file in the control group of each unit. Those are found at any depth, because
+# kubelet nests them. A group outside any unit counts by itself.
+list_groups() {
+  find "$CGROUPS" -mindepth 1 -type d '(' -name '*.service' -o -name '*.scope' -o -links 2 ')' -prune -printf "%p/$1\n"
+}
+
 sample_twice() {
-  cpu_files=$(find "$CGROUPS" -mindepth 1 -type d '(' -name '*.service' -o -name '*.scope' -o -links 2 ')' -prune -printf '%p/cpu.stat\n')
+  cpu_files=$(list_groups cpu.stat)
   sample_counters
   print_lines @again
-  sleep 1 &
-  memory_files=''
-  for file in $cpu_files; do [ ! -f "${file%/*}/memory.stat" ] || memory_files=$memory_files${file%/*}/memory.stat$newline; done
-  # Processes share memory, so their resident sizes must not be added up. Without the controller, each gets its share.
-  [ -n "$memory_files" ] || { expand '/proc/[0-9]*/smaps_rollup'; memory_files=$matches; }
-  expand '/sys/class/net/*/carrier_changes'
-  grep -sHE '^(anon|shmem|Pss:|Mem(Total|Available):|TracerPid:)[[:space:]]|^([-0-9[:space:]]+|max)$' $memory_files $matches \
-    /proc/meminfo "/proc/$PID/status" /proc/sys/net/netfilter/nf_conntrack_count /proc/sys/net/netfilter/nf_conntrack_max \
-    /proc/sysvipc/sem /proc/sysvipc/shm /proc/sysvipc/msg /proc/sys/kernel/sem /proc/sys/kernel/shmmni /proc/sys/kernel/msgmni \
-    /proc/sys/fs/file-nr /proc/sys/net/ipv4/ip_local_port_range "$GROUP/pids.current" "$GROUP/pids.max" "$GROUP/memory.current" "$GROUP/memory.max"
-  wait
+  sleep 1
   sample_counters
 } 2>/dev/null
 
-# Reports by how much each counter has grown, the memory of each unit, and the values and limits of the tables.
-report_counters() {
-  report counters 0 "$(sample_twice | awk -v own="${GROUP:-/none}/" -v OFS='\t' "$name_unit"'
+read_gauges() {
+  memory_files=''
+  for file in $(list_groups memory.stat); do [ ! -f "$file" ] || memory_files=$memory_files$file$newline; done
+  # Processes share memory, so their resident sizes must not be added up. Without the controller, each gets its share.
+  [ -n "$memory_files" ] || { expand '/proc/[0-9]*/cgroup' '/proc/[0-9]*/smaps_rollup'; memory_files=$matches; }
+  expand '/sys/class/net/*/carrier_changes'
+  grep -sHE '^(0::|[0-9]+:name=systemd:)|^(anon|shmem|Pss:|Mem(Total|Available):|TracerPid:)[[:space:]]|^([-0-9[:space:]]+|max)$' $memory_files $matches \
+    /proc/meminfo "/proc/$PID/status" /proc/sys/net/netfilter/nf_conntrack_count /proc/sys/net/netfilter/nf_conntrack_max \
+    /proc/sysvipc/sem /proc/sysvipc/shm /proc/sysvipc/msg /proc/sys/kernel/sem /proc/sys/kernel/shmmni /proc/sys/kernel/msgmni \
+    /proc/sys/fs/file-nr /proc/sys/net/ipv4/ip_local_port_range "$GROUP/pids.current" "$GROUP/pids.max" "$GROUP/memory.current" "$GROUP/memory.max"
+} 2>/dev/null
+
+# Reports by how much each counter has grown in a second.
+report_counters() { report counters 0 "$(sample_twice | sum_readings)"; }
+
+# Reports the memory of each unit, and the values and limits of the tables.
+report_gauges() { report gauges 0 "$(read_gauges | sum_readings)"; }
+
+sum_readings() {
+  awk -v own="${GROUP:-/none}/" -v OFS='\t' "$name_unit"'
     function add(name, amount) { if (again) after[name] += amount; else before[name] += amount }
     $0 == "@again" { again = 1; next }
     /^[A-Z]/ {
@@ -60,6 +72,6 @@ report_counters() {
       for (name in after) if (name in before && after[name] > before[name]) printf "growth\t%s\t%.2f\n", name, after[name] - before[name]
       for (table in entries) print "gauge", "used:" table, entries[table]
       for (unit in memory) printf "memory\t%s\t%.0f\n", unit, memory[unit]
-      if (!has_cpu) print "unmeasured", "cpu"
-    }')"
+      if (again && !has_cpu) print "unmeasured", "cpu"
+    }'
 }

@@ -47,9 +47,16 @@ examine_host() {
   user=$output
   load_unit
   [ "$user" = 0 ] && [ -n "$PROPERTIES" ] || DEPTH=glance
+  [ "$DEPTH" != whole ] || report_counters &
+  (ask_host "$@")
+  report asked 0 ''
+  wait
+}
+
+# Prints all but the counters, which take a second, and for which the operator need not wait.
+ask_host() {
   report_log &
   log=$!
-  [ "$DEPTH" != whole ] || report_counters &
   eval "$1"
   shift
   report_unit "$@"
@@ -64,6 +71,7 @@ examine_host() {
   [ "$DEPTH" != survey ] || SHORT=''
   if [ "$DEPTH" = whole ] || [ -n "$SHORT" ]; then load_open_files; fi
   report_fillers &
+  [ "$DEPTH" != whole ] || report_gauges &
   [ "$DEPTH" = glance ] || pack survey print_depths
   wait
 }

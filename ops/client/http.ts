@@ -60,6 +60,20 @@ export function setGuard(next: Guard | undefined): void {
   guard = next;
 }
 
+/** Learns which hosts react to a connection, and may end the wait for one that does not. */
+export type ConnectionWatch = {
+  /** The reason of the signal is the time that the host was given, in milliseconds. */
+  begin(url: string): AbortSignal;
+  /** The host has accepted or refused a connection. */
+  hear(url: string): void;
+};
+
+let connectionWatch: ConnectionWatch | undefined;
+
+export function setConnectionWatch(next: ConnectionWatch | undefined): void {
+  connectionWatch = next;
+}
+
 /** Resolves with the response, whatever its status. Rejects with NoAnswer if there is none in time. */
 export function call(options: Call, send = sendRequest): Promise<HttpResponse> {
   return guard && !options.anonymous ? guard(options, send) : send(options);
@@ -71,7 +85,14 @@ export function sendRequest(options: Call): Promise<HttpResponse> {
     return Promise.reject(new NoAnswer('no running node knows its address', false));
   const { promise, resolve, reject } = Promise.withResolvers<HttpResponse>();
   const body = options.body === undefined ? undefined : JSON.stringify(options.body);
+  const watch = connectionWatch;
+  const absence = watch?.begin(options.url);
+  const timeout = AbortSignal.timeout(options.timeoutMs);
   let connected = false;
+  const noteConnection = (): void => {
+    connected = true;
+    watch?.hear(options.url);
+  };
   const outgoing = request(options.url, {
     method: options.method ?? 'GET',
     // The agent determines whether TLS is used.
@@ -84,14 +105,14 @@ export function sendRequest(options: Call): Promise<HttpResponse> {
       ...(options.anonymous ? {} : credentials()),
       ...options.headers,
     },
-    signal: AbortSignal.timeout(options.timeoutMs),
+    signal: absence ? AbortSignal.any([timeout, absence]) : timeout,
   });
   const giveUp = (): void => void outgoing.destroy(new Error('given up'));
   options.signal?.addEventListener('abort', giveUp);
   outgoing.once('close', () => options.signal?.removeEventListener('abort', giveUp));
   outgoing.once('socket', (socket) => {
-    if (socket.connecting) socket.once('connect', () => (connected = true));
-    else connected = true;
+    if (socket.connecting) socket.once('connect', noteConnection);
+    else if (!socket.destroyed) noteConnection();
   });
   outgoing.once('response', (incoming) => {
     const parts: Buffer[] = [];
@@ -103,14 +124,19 @@ export function sendRequest(options: Call): Promise<HttpResponse> {
         headers: incoming.headers,
       }),
     );
-    incoming.once('error', (error) => reject(toNoAnswer(error, options, true)));
+    incoming.once('error', (error) => reject(toNoAnswer(error, options.timeoutMs, true)));
   });
-  outgoing.once('error', (error) => reject(toNoAnswer(error, options, connected)));
+  outgoing.once('error', (error) => {
+    const waitedMs: number = absence?.aborted ? absence.reason : options.timeoutMs;
+    const failure = toNoAnswer(error, waitedMs, connected);
+    if (failure.kind === 'refused') watch?.hear(options.url);
+    reject(failure);
+  });
   outgoing.end(body);
   return promise;
 }
 
-function toNoAnswer(error: Error, { timeoutMs }: Call, maySent: boolean): NoAnswer {
+function toNoAnswer(error: Error, timeoutMs: number, maySent: boolean): NoAnswer {
   if (error.name === 'AbortError' || error.name === 'TimeoutError')
     return new NoAnswer(`no answer within ${timeoutMs} ms`, maySent, 'timeout');
   const code = (error as NodeJS.ErrnoException).code;

@@ -1,6 +1,7 @@
 // The nodes that a command queries: those that the operator names, of any cluster.
 import type { ResponseOf } from '../../cluster/contract.ts';
 import { Failure } from '../cli/failure.ts';
+import { noteMembers, unlessSuspect } from './absence.ts';
 import { ForeignAnswer, isLastingForeign } from './answers/foreign.ts';
 import { listedAddress } from './hosts-file.ts';
 import { isKnownAddress } from './http.ts';
@@ -20,7 +21,7 @@ export async function refuseForeign(targets: readonly Target[]): Promise<void> {
   const refusals: ForeignAnswer[] = [];
   for (const { url } of targets) {
     try {
-      await getText(url, '/api/v1/cluster/members', glanceMs);
+      await unlessSuspect(url, getText(url, '/api/v1/cluster/members', glanceMs));
       return;
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
@@ -79,7 +80,7 @@ export async function votersSeenBy(url: string): Promise<readonly string[]> {
  */
 export async function wholeCluster(named: readonly Target[]): Promise<readonly Target[]> {
   const [voters, seen] = await Promise.all([
-    Promise.all(named.map(({ url }) => votersSeenBy(url))),
+    Promise.all(named.map(async ({ url }) => (await unlessSuspect(url, votersSeenBy(url))) ?? [])),
     Promise.all(named.map((target) => membersOf([target]).catch(() => []))),
   ]);
   const ids = [...new Set(voters.flat())].sort();
@@ -104,7 +105,9 @@ export async function membersOf(
   const failures: Failure[] = [];
   for (const { url } of targets) {
     try {
-      const { members } = await get(url, '/api/v1/cluster/members');
+      const { members } = (await unlessSuspect(url, get(url, '/api/v1/cluster/members'))) ?? {};
+      if (members === undefined) continue;
+      noteMembers(members.map(({ id, http_address, state }) => ({ id, url: http_address, state })));
       return members.map((member) => ({
         ...member,
         url: member.local ? url : member.http_address,

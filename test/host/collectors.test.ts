@@ -84,7 +84,7 @@ describe('on a host', needs('Linux', process.platform === 'linux'), () => {
     await writeFile(`${group}/cpu.stat`, 'usage_usec 1000\n');
     await writeFile(`${group}/memory.stat`, 'anon 300\nfile 9000\nshmem 20\n');
     const sleep = `/bin/sleep 0.1; echo 'usage_usec 501000' >'${group}/cpu.stat'`;
-    const sections = await run(`CGROUPS='${top}'; report_counters`, { sleep });
+    const sections = await run(`CGROUPS='${top}'; report_counters; report_gauges`, { sleep });
     const activity = readMeasured(sections);
     expect(Object.keys(activity.rates).filter((name) => name.startsWith('cpu:'))).toEqual([
       'cpu:cri-1.scope',

@@ -20,7 +20,11 @@ const equivalentCollectors: Record<string, readonly string[]> = {
   // They also add sections about a start that systemd holds back and about network shares, without which a recording
   // reads as before, and they watch a bad minute to its end.
   // They send hosts the same commands as those with the last two of these digests, with one assignment further up.
-  '7865465bb93f94b5': [
+  // They print the gauges apart from the counters, and give up sooner on a host that is away. While a node is plainly
+  // down, they may leave out the sample of the load and the costly checks of the other nodes. No recording of such an
+  // incident gets another screen without those.
+  '1ae3a811f1401888': [
+    '7865465bb93f94b5',
     'aab47398856ecd9d',
     '145e014653c41e7e',
     'dcab53c456fec2f5',

@@ -21,7 +21,9 @@ import type { Target } from '../../client/targets.ts';
 const name = 'nodes start at boot';
 const limitSeconds = 10;
 const { unit } = recordedService;
-const commands = { check: `${engramWord} config check --no-host --config ${configWord}` };
+const check = `${engramWord} config check --no-host --config ${configWord}`;
+// Without a unit, the answer would not count, and it costs a start of the program.
+const commands = { check: `case $PROPERTIES in *UnitFileState=*) ${check} ;; esac` };
 
 export async function checkBoot(
   targets: readonly Target[],

@@ -26,6 +26,7 @@ import { parseDuration } from '../../cli/duration.ts';
 import { describeFailure, Failure } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
 import { waitUntil } from '../../cli/wait.ts';
+import { AbsenceWatch } from '../../client/absence.ts';
 import type { Connection, ConnectOptions } from '../../client/connection.ts';
 import { connect } from '../../connect/connect.ts';
 
@@ -60,14 +61,20 @@ export async function alertCheck(
   const before = parseSymptomCount(options.before);
   const isMonitoring = listKinds(names).every((kind) => kind === 'monitoring');
   let connection: Connection | undefined;
+  let prometheus: string | undefined;
   let measured = nothing;
   let timesWorse = 0;
-  const isSettled = async (): Promise<boolean> => {
+  const measure = async (): Promise<void> => {
     // Each time, because members and their addresses may change.
     if (!isMonitoring || !options.prometheus) connection = await connect(options);
-    const prometheus = findPrometheus(options.prometheus, connection);
+    prometheus = findPrometheus(options.prometheus, connection);
     const proof = chooseNextProof(measured.symptoms);
     measured = await measureConditions(connection, { names, prometheus, proof });
+  };
+  const isSettled = async (): Promise<boolean> => {
+    const hasSkippedHost = await measureBriefly(measure);
+    // An all-clear has given every host the whole time.
+    if (hasSkippedHost && judgeState(measured) === 'over') await measure();
     timesWorse = dropRepeats(measured.symptoms).length > before ? timesWorse + 1 : 0;
     if (timesWorse >= worseInARow) return true;
     return judgeState(measured) === 'over' || (isMonitoring && prometheus === undefined);
@@ -87,6 +94,13 @@ export async function alertCheck(
   if (options.json) printJson(report);
   else print(describeReport(report, names));
   return exitCodes[report.state];
+}
+
+/** Resolves to whether a host that is away got only the short wait. */
+async function measureBriefly(measure: () => Promise<void>): Promise<boolean> {
+  using absence = new AbsenceWatch();
+  await measure();
+  return absence.listSuspects().length > 0;
 }
 
 /** Without a count, no number of symptoms is worse. */

@@ -14,6 +14,8 @@ import {
 } from '../../../host/index.ts';
 import { describeReason, Failure, Refusal } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
+import { AbsenceWatch } from '../../client/absence.ts';
+import { giveUpIfAbsent } from '../../client/absent-login.ts';
 import type { Connection, ConnectOptions } from '../../client/connection.ts';
 import { throwAsFailure } from '../../client/host-error.ts';
 import { listNodes } from '../../client/maintenance/nodes.ts';
@@ -116,6 +118,7 @@ async function connectToHosts(options: Options): Promise<Connection> {
 }
 
 export async function listNodeChanges(options: Options): Promise<void> {
+  using absence = new AbsenceWatch();
   const connection = await connect(options);
   if (connection.statefulSet) {
     const { listPodChanges } = await import('../../checks/pods/changes/list.ts');
@@ -123,9 +126,13 @@ export async function listNodeChanges(options: Options): Promise<void> {
     return printReport({ json, lines: [text] }, options);
   }
   const inquiry = await prepareInquiry(connection, options);
+  const suspect = async (host: string) => absence.listSuspects().includes(host);
+  const run = giveUpIfAbsent(inquiry.run, connection.environment, { suspect });
   const isBrief = process.env['RUNBOOK_BRIEF'] === '1';
   printReport(
-    await listChanges({ ...inquiry, isBrief, doctor: 'engram-ops doctor' }).catch(throwAsFailure),
+    await listChanges({ ...inquiry, run, isBrief, doctor: 'engram-ops doctor' }).catch(
+      throwAsFailure,
+    ),
     options,
   );
 }

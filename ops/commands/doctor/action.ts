@@ -13,7 +13,7 @@ import { acceptNotices, readAcceptances } from './accepted.ts';
 import { collect, type Memory } from './collect/collect.ts';
 import { addDisks } from './collect/disks.ts';
 import { describeFirstSample, listOpeningLines, type Opening } from './evidence/opening.ts';
-import { examineCluster, type Source } from './examine.ts';
+import { examineCluster, needsSample, type Request, type Source } from './examine.ts';
 import type { Facts, NodeFacts } from './facts.ts';
 import { takeFirstSample } from './first-sample.ts';
 import { inspectCluster } from './inspect.ts';
@@ -62,12 +62,14 @@ export async function doctor(options: DoctorOptions): Promise<number> {
     prometheus: findPrometheus(options.prometheus, connection),
   };
   const memory: Memory = new Map();
+  const given = { expectedCluster, named: targets.map(({ url }) => url), during: options.during };
+  const firstOnly = findFirstOnly(request, options);
+  const isOpen = (facts: Facts) => needsSample({ ...given, ...facts }, request);
   const look = async (order: LookOrder): Promise<Facts> => {
     const found = statefulSet
       ? await (await import('./collect/pods.ts')).collectPods(statefulSet, { ...wanted, order })
-      : await collect({ ...wanted, order, memory });
-    const named = targets.map(({ url }) => url);
-    return await addDisks({ expectedCluster, named, during: options.during, ...found }, connection);
+      : await collect({ ...wanted, order, memory, needsSample: isOpen, firstOnly });
+    return await addDisks({ ...given, ...found }, connection);
   };
   const terms = { connection, prometheus: wanted.prometheus, isPatient: request.first };
   const progress = new ProgressLine(process.stderr);
@@ -80,7 +82,10 @@ export async function doctor(options: DoctorOptions): Promise<number> {
     measure: (facts) =>
       wait('Watching whether the nodes serve their clients', measureService(facts, terms)),
     inspect: (facts) =>
-      wait('Looking for what has happened on the hosts', inspectCluster(facts, connection, memory)),
+      wait(
+        'Looking for what has happened on the hosts',
+        inspectCluster(facts, connection, memory, isOpen(facts)),
+      ),
     measureAlert: (name, isLastSymptom) =>
       wait(`Measuring ${name}`, measureAlert(name, terms, isLastSymptom)),
     clock: realClock,
@@ -117,6 +122,11 @@ export async function doctor(options: DoctorOptions): Promise<number> {
   }
   if (report.not_measured) return 3;
   return report.ok ? 0 : 1;
+}
+
+/** JSON and a bundle have more than the first finding. */
+function findFirstOnly({ first, node }: Request, { json, bundle }: DoctorOptions) {
+  return first && !json && bundle === undefined ? { node } : undefined;
 }
 
 /** Prints what HTTP shows at once, and resolves to that. */

@@ -5,6 +5,7 @@ import type { Look } from '../../checks/condition/look.ts';
 import { listKinds } from '../../checks/condition/measure.ts';
 import type { Symptom } from '../../checks/condition/symptom.ts';
 import { Failure } from '../../cli/failure.ts';
+import { diagnose } from './diagnose.ts';
 import { listDenials, reportDenials } from './evidence/access.ts';
 import { findBursts } from './evidence/bursts.ts';
 import { createEvidenceRules } from './evidence/leads.ts';
@@ -14,6 +15,7 @@ import { reportBlockedWork } from './evidence/state.ts';
 import type { Facts, Unchecked } from './facts.ts';
 import type { Finding } from './findings/finding.ts';
 import type { Surroundings } from './inspect.ts';
+import { needsLoadSample } from './load-sample.ts';
 import { type Clock, lookUntilSure } from './look.ts';
 import type { Diagnosis, LookOrder, Question } from './next-look.ts';
 import { type DoctorReport, reportOf, withholdAllClear } from './report.ts';
@@ -75,6 +77,12 @@ export async function examineCluster(
     examination = await examineOnce(source, request, say);
   }
   return examination;
+}
+
+/** Whether these facts leave room for a cause that only a sample of the load shows. */
+export function needsSample(facts: Facts, { node }: Request): boolean {
+  const only = node === undefined ? undefined : idOf(node, facts);
+  return needsLoadSample({ facts, findings: diagnose(facts) }, only);
 }
 
 async function examineOnce(

@@ -36,10 +36,12 @@ export type Surroundings = {
 const freshMs = 3_000;
 const configMs = 3_000;
 
+/** Unless it `needsSample`, the hosts' sample of their load counts only if it has come with the rest. */
 export async function inspectCluster(
   facts: Facts,
   connection: Connection,
   memory: Memory,
+  needsSample: boolean,
 ): Promise<Surroundings> {
   const answering = facts.nodes.filter(({ api }) => api.health !== null);
   const targets = answering.map(({ id, url }) => ({ node: id, url }));
@@ -50,7 +52,10 @@ export async function inspectCluster(
     takeLook(targets, () => []),
     askReplication(answering),
     Promise.all(
-      hosts.map(async ({ id, examination }) => ({ ...(await examination.whole()), host: id })),
+      hosts.map(async ({ id, examination }) => ({
+        ...(await (needsSample ? examination.whole() : examination.allButLoad())),
+        host: id,
+      })),
     ),
     inspectPods(connection),
     basics.then(() => readIdleDisks(facts, connection)),

@@ -2,7 +2,7 @@
 // it short. Pure: from the looks so far to a report, or to the next look.
 import { readDetails } from '../../../host/index.ts';
 import { meanings } from './codes.ts';
-import { type Facts, tooLate, type Unchecked } from './facts.ts';
+import { type Facts, type NodeFacts, tooLate, type Unchecked } from './facts.ts';
 import { type Finding, isDifference } from './findings/finding.ts';
 import { currentFailure, isInMaintenance, isSettling } from './findings/situation.ts';
 import { isAbout, reportOf } from './report.ts';
@@ -11,6 +11,8 @@ export const longLookMs = 30_000;
 export const passingMs = 30_000;
 /** A service that has not been started again by then is left to a person. The shipped unit waits 5 s. */
 const retryMs = 15_000;
+/** A service that has failed so often with an error is not starting, and its next start would tell nothing new. */
+const failuresMax = 3;
 
 export type LookOrder = {
   /** `cut-off`: to finish checks. `confirm`: to see findings twice. `wait`: to see the first finding pass. */
@@ -82,6 +84,8 @@ function mayStillPass(
   const [oldest = last] = whole;
   const finding = findFirst(last, question);
   if (finding === undefined || last.endedMs - oldest.endedMs >= passingMs) return false;
+  const node = last.facts.nodes.find(({ id }) => id === finding.node);
+  if (node !== undefined && (keepsFailing(node) || isLeftOut(node))) return false;
   switch (meanings[finding.code].passesAfter) {
     case 'restart':
     case 'outage':
@@ -96,6 +100,17 @@ function mayStillPass(
     default:
       return false;
   }
+}
+
+function keepsFailing(node: NodeFacts): boolean {
+  const errors = node.host?.service.exits.filter(({ error }) => error !== null) ?? [];
+  return errors.length >= failuresMax && Boolean(currentFailure(node)?.error);
+}
+
+/** systemd has left out the start, and does not try it again by itself. */
+function isLeftOut({ host }: NodeFacts): boolean {
+  const start = host?.service.start;
+  return start?.isSkipped === true && start.queuedBehind === null;
 }
 
 /** If a start was refused before the first look, and that look found no cause, the cause may be gone. The next start tells. */

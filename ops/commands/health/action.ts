@@ -4,10 +4,12 @@ import { askReport } from '../../checks/health/ask.ts';
 import { checkBoot } from '../../checks/health/boot.ts';
 import { checkCluster, checkRedundancy } from '../../checks/health/checks.ts';
 import { report } from '../../cli/check-list.ts';
+import { AbsenceWatch } from '../../client/absence.ts';
 import type { ConnectOptions } from '../../client/connection.ts';
 import { connect } from '../../connect/connect.ts';
 
 export async function health(options: ConnectOptions): Promise<number> {
+  using _ = new AbsenceWatch();
   const connection = await connect(options);
   const targets = await connection.targets();
   const reports = await Promise.all(targets.map(({ node, url }) => askReport(node, url)));

@@ -3,6 +3,7 @@ import type { RequestInputOf, ResponseOf } from '../../../cluster/contract.ts';
 import { formatDuration, parseDuration } from '../../cli/duration.ts';
 import { Failure } from '../../cli/failure.ts';
 import { green, print, printJson, red, table, yellow } from '../../cli/output.ts';
+import { AbsenceWatch } from '../../client/absence.ts';
 import { type ClusterClient, clusterClient, waitFor } from '../../client/cluster-client.ts';
 import type { ConnectOptions } from '../../client/connection.ts';
 import { connect } from '../../connect/connect.ts';
@@ -17,6 +18,7 @@ const lossy = 'Writes are acknowledged before a majority has them: a failover ca
 
 /** Exit code 0 if every space has a primary and all its copies, else 1. */
 export async function replicationStatus(options: ConnectOptions): Promise<number> {
+  using _ = new AbsenceWatch();
   const client = clusterClient(await connect(options));
   const status = await client.get<'getReplicationStatus'>('/replication/status');
   if (options.json) printJson(status);
@@ -53,6 +55,7 @@ export type LagOptions = ConnectOptions & { readonly space?: string; readonly li
 /** Exit code 0 if every replica is within the limit, else 1. */
 export async function replicationLag(options: LagOptions): Promise<number> {
   const limitMs = parseDuration(options.limit, '--limit');
+  using _ = new AbsenceWatch();
   const client = clusterClient(await connect(options));
   const all = await client.get<'getReplicationLag'>('/replication/lag');
   const replicas = all.filter(({ space_id }) => space_id === (options.space ?? space_id));

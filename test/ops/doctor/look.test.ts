@@ -66,14 +66,24 @@ test('a link that is blocked during one look only is no finding', async () => {
 });
 
 /** Node b has failed, and nothing on its host says why. */
-const ended = (how: Partial<Exit>) => (facts: Facts) => {
-  const node = facts.nodes[1];
-  if (!node?.host) throw new Error('No node');
-  node.api = { ...node.api, health: null, failure: { kind: 'silent', text: 'refused' } };
-  for (const link of node.host.network?.links ?? []) if (link.to === 'b') link.tcp = 'blocked';
-  const exit = { at: 0, agoMs: 0, status: 'status=1/FAILURE', crashed: false, error: null, ...how };
-  Object.assign(node.host.service, { state: 'failing', pid: null, upMs: null, exits: [exit] });
-};
+const ended =
+  (how: Partial<Exit>, times = 1) =>
+  (facts: Facts) => {
+    const node = facts.nodes[1];
+    if (!node?.host) throw new Error('No node');
+    node.api = { ...node.api, health: null, failure: { kind: 'silent', text: 'refused' } };
+    for (const link of node.host.network?.links ?? []) if (link.to === 'b') link.tcp = 'blocked';
+    const exit = {
+      at: 0,
+      agoMs: 0,
+      status: 'status=1/FAILURE',
+      crashed: false,
+      error: null,
+      ...how,
+    };
+    const exits = Array(times).fill(exit);
+    Object.assign(node.host.service, { state: 'failing', pid: null, upMs: null, exits });
+  };
 
 test('a failed start whose cause is gone at the next start is no finding', async () => {
   expect(await examine(ended({}), ended({ agoMs: 3_000 }), whole)).toEqual({
@@ -92,8 +102,18 @@ test('a start that fails again is named at once', async () => {
 test.each([
   ['nothing has tried again for a minute', ended({ agoMs: 60_000 })],
   ['was killed', ended({ crashed: true })],
+  ['has failed three times with an error', ended({ error: 'Cannot listen' }, 3)],
 ])('a node that %s is named after one look', async (_, change) => {
   expect(await examine(change)).toMatchObject({ deadlines: [9_000], first: 'service-crashing' });
+});
+
+test('a start that systemd has left out is named after one look', async () => {
+  const skipped = (facts: Facts) => {
+    ended({}, 0)(facts);
+    const start = { hasNeverRun: false, queuedBehind: null, isSkipped: true, cycle: [] };
+    Object.assign(facts.nodes[1]?.host?.service ?? {}, { state: 'stopped', start });
+  };
+  expect(await examine(skipped)).toMatchObject({ deadlines: [9_000], first: 'start-blocked' });
 });
 
 test('without --first, a look that was cut short gives no all-clear', async () => {

@@ -18,6 +18,7 @@ export const members = z.object({
     z.object({
       id: z.string(),
       http_address: z.string().nullish(),
+      state: z.string().default('alive'),
       draining: z.boolean().nullish(),
       started_at: z.string().nullish(),
       version: z.string().default(''),

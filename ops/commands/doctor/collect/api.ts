@@ -1,5 +1,6 @@
 // Collects what nodes say over HTTP: each about itself, and one about the whole cluster.
 import type * as z from 'zod';
+import { noteMembers } from '../../../client/absence.ts';
 import { NoAnswer } from '../../../client/http.ts';
 import type { ClusterFacts, Decommission, Snapshot } from '../cluster-facts.ts';
 import type { ApiFacts, ApiFailure, Unchecked } from '../facts.ts';
@@ -14,6 +15,8 @@ export type Asking = {
   readonly left: () => number;
   /** Told what could not be learned. */
   readonly miss: (gap: Omit<Unchecked, 'node'>) => void;
+  /** Aborted when the host has been given up. */
+  readonly absent?: AbortSignal | undefined;
 };
 
 /** A client has long given up by then. */
@@ -42,7 +45,7 @@ export async function askNode(asking: Asking): Promise<ApiFacts> {
   const before = Date.now();
   const [reply, certificate] = await Promise.all([
     get({ url: `${url}/health`, timeoutMs, anonymous: true }),
-    askCertificate(url, timeoutMs),
+    askCertificate(url, timeoutMs, asking.absent),
   ]);
   const health = accept(answers.health, reply);
   if (health === null) return { ...nothing, certificate, failure: await failureOf(reply, asking) };
@@ -89,6 +92,10 @@ async function askViews(asking: Asking, id: string, draining: boolean): Promise<
     return { keyRefusal: said(first) };
   }
   const members = take(asking, 'the members', answers.members, first);
+  const listed = members?.members ?? [];
+  noteMembers(
+    listed.map(({ id, http_address, state }) => ({ id, url: http_address ?? '', state })),
+  );
   const now = Date.now();
   const [partition, config, drain] = await Promise.all([
     ask(asking, 'the majority', '/partition/status', answers.partition),

@@ -5,9 +5,13 @@ import { currentAccess, serverName } from '../../../client/credentials.ts';
 import type { ApiFacts } from '../facts.ts';
 
 /** Only shakes hands: nothing is sent to a server that is not trusted. Null for plain HTTP, and without a handshake. */
-export function askCertificate(url: string, timeoutMs: number): Promise<ApiFacts['certificate']> {
+export function askCertificate(
+  url: string,
+  timeoutMs: number,
+  signal?: AbortSignal,
+): Promise<ApiFacts['certificate']> {
   const { protocol, hostname, port } = new URL(url);
-  if (protocol !== 'https:') return Promise.resolve(null);
+  if (protocol !== 'https:' || signal?.aborted) return Promise.resolve(null);
   const { promise, resolve } = Promise.withResolvers<ApiFacts['certificate']>();
   const host = hostname.replace(/^\[|\]$/g, '');
   const { ca } = currentAccess();
@@ -20,6 +24,7 @@ export function askCertificate(url: string, timeoutMs: number): Promise<ApiFacts
     rejectUnauthorized: false,
   });
   const timer = setTimeout(() => socket.destroy(), timeoutMs);
+  signal?.addEventListener('abort', () => socket.destroy());
   socket.once('secureConnect', () => {
     const certificate = readCertificate(socket.getPeerCertificate().raw);
     const distrust = socket.authorized ? null : String(socket.authorizationError);

@@ -15,6 +15,7 @@ import {
   type Topics,
   type Transcript,
 } from '../../../../host/index.ts';
+import { giveUpIfAbsent, type LoginWatch } from '../../../client/absent-login.ts';
 import { recordedService } from '../../../client/recorder.ts';
 import { type LoginFailure, tooLate } from '../facts.ts';
 import type { LookOrder } from '../next-look.ts';
@@ -22,6 +23,7 @@ import { type EarlierAnswers, type HostAnswers, selectKept } from './kept.ts';
 import { readInstallation } from './read-installation.ts';
 import { readNodeService } from './read-service.ts';
 import {
+  dropCostly,
   type Installation,
   listFurtherCommands,
   listTurns,
@@ -50,11 +52,13 @@ export type Arrival = {
   readonly installation: Installation | null;
 };
 
-/** What all hosts of one look are asked about. */
+/** What a host is asked about. */
 export type Questions = {
   readonly order: LookOrder;
   readonly peers: readonly Peer[];
   readonly salt: string;
+  /** The checks that start the program or read its release are left out. */
+  readonly isSpared: boolean;
 };
 
 export type { Gap };
@@ -79,13 +83,15 @@ export function examineNode(
   host: string,
   environment: NodeJS.ProcessEnv,
   depth: Depth,
+  watch?: LoginWatch,
 ): Examination {
-  const run = createSsh(environment, examinationMs);
+  const ssh = createSsh(environment, examinationMs);
+  const run = watch ? giveUpIfAbsent(ssh, environment, watch) : ssh;
   return beginExamination({ ...recordedService, run }, host, depth, nodeAddition);
 }
 
-export async function arrive(login: Login): Promise<Arrival | LoginFailure> {
-  const examination = examineNode(login.host, login.environment, login.depth);
+export async function arrive(login: Login, watch: LoginWatch): Promise<Arrival | LoginFailure> {
+  const examination = examineNode(login.host, login.environment, login.depth, watch);
   const limitMs = Math.min(login.left(), 1_000 * login.commandSeconds);
   const transcript = await examination.basics(limitMs);
   const arrival = readArrival(transcript);
@@ -123,7 +129,7 @@ export type Answered = {
 export async function askNodeHost(
   login: Login,
   { examination, transcript, basics, installation }: Arrival,
-  { peers, salt, order }: Questions,
+  { peers, salt, order, isSpared }: Questions,
   before: EarlierAnswers | undefined,
 ): Promise<Answered> {
   if (installation === null || !basics.isRoot) {
@@ -133,7 +139,8 @@ export async function askNodeHost(
         : '`sudo -n` is refused';
     return { transcript, gaps: [{ what: 'the files and the network', why }] };
   }
-  const commands = listFurtherCommands(installation, basics.storage, peers, salt);
+  const all = listFurtherCommands(installation, basics.storage, peers, salt);
+  const commands = isSpared ? dropCostly(all) : all;
   const [asked, latest] = await Promise.all([
     askQuestions(createSsh(login.environment, login.left()), login.host, {
       commands,

@@ -89,6 +89,13 @@ export function listFurtherCommands(
   };
 }
 
+/** These start the program, or read all of its release. Together they cost a host as much as its whole survey. */
+const costly = ['program', 'release', 'check', 'udp'];
+
+export function dropCostly(commands: Commands): Commands {
+  return Object.fromEntries(Object.entries(commands).filter(([name]) => !costly.includes(name)));
+}
+
 /** Returns the words that run the program as the service does. */
 function listProgramWords(
   { program, config, variables }: Installation,

@@ -10,21 +10,25 @@ export type Reading = { readonly api: ApiFacts; readonly atMs: number };
 /** A node that ends no sync for so long is taken to be idle. */
 const watchMs = 1_000;
 
-/** The mean time of the syncs since the look before, or since `now` if that saw another process; null if there was none. */
+/**
+ * The mean time of the syncs since the look before, or since `now` if that saw another process; null if there was none.
+ * Unless it `isPatient`, it asks only once.
+ */
 export async function watchSyncs(
   asking: Asking,
   now: Reading,
   before: Reading | undefined,
+  isPatient: boolean,
 ): Promise<number | null> {
   if (now.api.health === null) return null;
   const isSame = before?.api.health && !hasRestarted(now.api.health.id, before.api, now.api);
   const { api, atMs } = isSame ? before : now;
-  const timeoutMs = Math.min(atMs + watchMs - performance.now(), asking.left() - watchMs);
+  const leftMs = Math.min(atMs + watchMs - performance.now(), asking.left() - watchMs);
   let syncMs: number | null = null;
   const hasSynced = async (): Promise<boolean> => {
     syncMs = await askSyncTime(asking, api);
     return syncMs !== null;
   };
-  await waitUntil(hasSynced, { timeoutMs, intervalMs: watchMs / 4 });
+  await waitUntil(hasSynced, { timeoutMs: isPatient ? leftMs : 0, intervalMs: watchMs / 4 });
   return syncMs;
 }

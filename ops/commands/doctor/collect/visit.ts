@@ -1,5 +1,6 @@
 // The visit of one node, over HTTP and ssh at once, and the other nodes that visits reveal.
 import { isLoopback, withPort } from '../../../../host/index.ts';
+import type { AbsenceWatch } from '../../../client/absence.ts';
 import { isKnownAddress } from '../../../client/http.ts';
 import { ports } from '../../../client/ports.ts';
 import type { Target } from '../../../client/targets.ts';
@@ -20,12 +21,16 @@ export class NodeVisit {
   /** Undefined until they are there. */
   api: ApiFacts | undefined;
   arrival: Arrival | LoginFailure | undefined;
+  readonly #absence: AbsenceWatch | undefined;
+  #hasLoggedIn = false;
   /** On a monotonic clock. */
   readonly begunMs = performance.now();
 
-  constructor({ node, url }: Target, terms: Omit<Login, 'host'>) {
+  constructor({ node, url }: Target, terms: Omit<Login, 'host'>, absence?: AbsenceWatch) {
     const host = hostOf(node.includes('://') ? node : `http://${node}`);
-    this.asking = { url, left: terms.left, miss: (gap) => this.gaps.push(gap) };
+    const absent = absence?.begin(url);
+    this.asking = { url, left: terms.left, miss: (gap) => this.gaps.push(gap), absent };
+    this.#absence = absence;
     this.login = { ...terms, host };
     this.answered = askNode(this.asking).then((api) => (this.api = api));
     this.arrived = this.#arrive().then((arrival) => (this.arrival = arrival));
@@ -36,7 +41,10 @@ export class NodeVisit {
     // Behind a loopback address is a forwarded port, and not the node's host.
     if (isLoopback(host) || !hostName.test(host))
       return { kind: 'denied', text: 'the node is not named by its host' };
-    const arrival = await arrive(this.login);
+    const arrival = await arrive(this.login, {
+      suspect: async () => (await this.#absence?.suspect(this.asking.url)) === true,
+      hear: () => (this.#hasLoggedIn = true),
+    });
     const address = hostOf(this.asking.url);
     const isNoHost = 'text' in arrival && arrival.text.includes('Could not resolve');
     if (!isNoHost || address === host || isLoopback(address)) return arrival;
@@ -47,6 +55,18 @@ export class NodeVisit {
 
   get isSettled(): boolean {
     return this.api !== undefined && this.arrival !== undefined;
+  }
+
+  /** The other nodes have lost this one, and its host has reacted to neither HTTP nor ssh so far. */
+  get isSuspect(): boolean {
+    return !this.#hasLoggedIn && this.#absence?.isSuspect(this.asking.url) === true;
+  }
+
+  /** Its host seems to be away, or says that the service does not run or has failed. */
+  get seemsDown(): boolean {
+    const service = this.api?.health ? undefined : this.host?.service;
+    if (service === undefined) return this.isSuspect;
+    return service.state !== 'running' || service.exits.length > 0;
   }
 
   get host(): Arrival | undefined {
