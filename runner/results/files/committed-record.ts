@@ -1,5 +1,5 @@
 // Reads the records that the config names, and adds runs to one.
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { globSync } from 'glob';
 import { UserError } from '../../errors.ts';
@@ -18,6 +18,11 @@ export const defaultRecord = 'runbook-record.json';
 
 /** `pattern` is the config's `record`. It matches nothing until the first record is written. */
 export function findRecords(pattern: string, root: string): readonly string[] {
+  // Every run asks twice, and the library takes milliseconds even for a plain name.
+  if (pattern === defaultRecord) {
+    const path = resolve(root, pattern);
+    return existsSync(path) && !statSync(path).isDirectory() ? [path] : [];
+  }
   return globSync(pattern, { cwd: root, absolute: true, nodir: true }).toSorted();
 }
 

@@ -29,7 +29,7 @@ export const stopWord = '__rb_stopped';
 
 const dispatch = `
 # Usage: __rb_check _ STATUS NAME WORD… LAST_ARGUMENT
-# Bash copies a function for each call, so this one is short. It settles the usual cases after a single command.
+# Bash copies a function for each call, so this one is short. It settles the usual cases around a line and after a single command.
 __rb_check() {
   # In a trap, bash leaves this variable alone. A trap cleans up after a stop, so it is not watched.
   __rb_command[0]=$BASH_COMMAND
@@ -37,6 +37,10 @@ __rb_check() {
     [[ -e \${__rb_step_is[stop]} || \${__rb_step_is[eval]} || $__rb_command != __rb_command* ]] ||
       { __rb_step_is[open]=; return "$2"; }
   esac
+  if [[ $3 == *_line && $__rb_command == __rb_command* && \${__rb_step_is[running]} && -z \${__rb_step_is[trapped]} ]]; then
+    [[ $3 == open_line ]] || { __rb_step_is[line]=; return "$2"; }
+    [[ -e \${__rb_step_is[stop]} || \${__rb_step_is[line]} || \${!__rb_jobs[*]} ]] || { __rb_step_is[line]=$4; return "$2"; }
+  fi
   __rb_dispatch "$@"
 }
 
