@@ -49,7 +49,18 @@ async function askNode({ node, url }: Target): Promise<View | Silence> {
 
 /** Asks the targets, and then the members that they know besides. */
 export async function lookAtCluster(targets: readonly Target[]): Promise<ViewRound> {
-  const first = await Promise.all(targets.map(askNode));
+  const asked = new Map<string, Promise<View | Silence>>();
+  const askOnce = (target: Target) => asked.getOrInsertComputed(target.url, () => askNode(target));
+  // A host that is off makes each of its addresses wait, so those waits overlap.
+  const askWithLost = async (target: Target) => {
+    const own = await askNode(target);
+    const lost = 'members' in own ? own.members.filter(({ state }) => state !== 'alive') : [];
+    for (const { id, http_address: url } of lost)
+      if (isKnownAddress(url) && !targets.some((one) => one.url === url))
+        void askOnce({ node: id, url });
+    return own;
+  };
+  const first = await Promise.all(targets.map(askWithLost));
   const answered = first.filter((one) => 'members' in one);
   const unheard = new Map(
     answered
@@ -61,7 +72,7 @@ export async function lookAtCluster(targets: readonly Target[]): Promise<ViewRou
       .map(({ id, http_address }) => [http_address, id]),
   );
   const more = [...unheard].filter(([url]) => !first.some((one) => one.url === url));
-  const all = [...first, ...(await Promise.all(more.map(([url, node]) => askNode({ node, url }))))];
+  const all = [...first, ...(await Promise.all(more.map(([url, node]) => askOnce({ node, url }))))];
   const views = all.filter((one) => 'members' in one);
   const silent = all
     .filter((one) => 'reason' in one)

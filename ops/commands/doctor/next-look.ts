@@ -11,7 +11,7 @@ export const longLookMs = 30_000;
 export const passingMs = 30_000;
 /** A service that has not been started again by then is left to a person. The shipped unit waits 5 s. */
 const retryMs = 15_000;
-/** A service that has failed so often with an error is not starting, and its next start would tell nothing new. */
+/** A service that has failed so often is not starting, and its next start would tell nothing new. */
 const failuresMax = 3;
 
 export type LookOrder = {
@@ -102,9 +102,10 @@ function mayStillPass(
   }
 }
 
+/** A node that says itself that it is starting has got further than a start that is refused. */
 function keepsFailing(node: NodeFacts): boolean {
-  const errors = node.host?.service.exits.filter(({ error }) => error !== null) ?? [];
-  return errors.length >= failuresMax && Boolean(currentFailure(node)?.error);
+  if (currentFailure(node) === undefined || node.api.failure?.kind === 'starting') return false;
+  return (node.host?.service.exits.length ?? 0) >= failuresMax;
 }
 
 /** systemd has left out the start, and does not try it again by itself. */

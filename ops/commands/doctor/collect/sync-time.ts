@@ -24,6 +24,7 @@ export async function watchSyncs(
   const isSame = before?.api.health && !hasRestarted(now.api.health.id, before.api, now.api);
   const { api, atMs } = isSame ? before : now;
   const leftMs = Math.min(atMs + watchMs - performance.now(), asking.left() - watchMs);
+  if (isPatient && leftMs <= 0) return null;
   let syncMs: number | null = null;
   const hasSynced = async (): Promise<boolean> => {
     syncMs = await askSyncTime(asking, api);
