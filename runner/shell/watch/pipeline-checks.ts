@@ -108,7 +108,6 @@ function describeMember(node: PipelineNode, index: number, code: string, facts: 
   const traits = describeCommand(command, code, findQuotedScript(command) !== undefined);
   const isAssignment = findAssignedValue(command) !== undefined;
   const isMerged = node.type === 'Pipeline' && node.operators[index] === '|&';
-  const feedsQuestion = describeCommand(commands.at(-1) as CommandNode, code).answers.length > 0;
 
   const placeLast = (context: Context): Context => {
     const isAsked = facts.hasTable && traits.answers.length > 0 && !context.isLast;
@@ -118,6 +117,7 @@ function describeMember(node: PipelineNode, index: number, code: string, facts: 
     const isSeen = hasPipelineFailed && tolerates(context, 'handled');
     const isForJudge = facts.acceptsFailure && context.isLast;
     if (isSeen || isForJudge) return { ...context, isLast: false };
+    const feedsQuestion = describeCommand(commands.at(-1) as CommandNode, code).answers.length > 0;
     return placeLast(discarded(context, feedsQuestion));
   };
   return {
