@@ -4,13 +4,15 @@ import { execa } from 'execa';
 
 interface Options {
   readonly verb?: 'run' | 'vacuity' | undefined;
+  /** Drops the runner's standard output, for a caller that reads its reports. */
+  readonly isQuiet?: boolean;
 }
 
 /** Returns the runner's exit code. `hosts`: a value of `ENGRAM_TEST_HOSTS`. */
 export async function runPages(
   hosts: string,
   args: readonly string[],
-  { verb = 'run' }: Options = {},
+  { verb = 'run', isQuiet = false }: Options = {},
 ): Promise<number> {
   // On a terminal, Ctrl-C reaches the runner too. If this process ended first, the runner would skip its teardown.
   const stay = (): void => undefined;
@@ -29,7 +31,7 @@ export async function runPages(
     ],
     {
       env: { ENGRAM_TEST_HOSTS: hosts },
-      stdio: 'inherit',
+      stdio: ['inherit', isQuiet ? 'ignore' : 'inherit', 'inherit'],
       reject: false,
     },
   );

@@ -48,7 +48,8 @@ async function runScenario(scenario: string, { hosts, isFresh }: Options): Promi
   const stem = `${folder}/${basename(scenario, '.md')}`;
   const [json, text] = [`${stem}.json`, `${stem}.txt`];
   const reporters = ['--reporter', `brief:${text}`, '--report', json];
-  const exitCode = await runPages(hosts, [scenario, ...reporters, ...(isFresh ? ['--fresh'] : [])]);
+  const args = [scenario, ...reporters, ...(isFresh ? ['--fresh'] : [])];
+  const exitCode = await runPages(hosts, args, { isQuiet: true });
   if (!existsSync(json)) return { exitCode, runbooks: [], details: '' };
   const { runbooks } = JSON.parse(readFileSync(json, 'utf8')) as RunReport;
   return { exitCode, runbooks, details: readFileSync(text, 'utf8') };
