@@ -32,7 +32,7 @@ import { sql } from './rules/sql.ts';
 import { typedSecret } from './rules/typed-secret.ts';
 import { unchainedChange } from './rules/unchained-change.ts';
 import { unclassedChange } from './rules/unclassed-change.ts';
-import { readOnlyChange, understatedRisk } from './rules/understated-risk.ts';
+import { destroyingSubcommand, readOnlyChange, understatedRisk } from './rules/understated-risk.ts';
 import { undetectedFailure } from './rules/undetected-failure.ts';
 import { unguardedDestruction } from './rules/unguarded-destruction.ts';
 import { unknownAlert } from './rules/unknown-alert.ts';
@@ -85,6 +85,7 @@ const rules: readonly Rule[] = [
   unsafeRemoval,
   unsavedOldState,
   understatedRisk,
+  destroyingSubcommand,
   readOnlyChange,
   unclassedChange,
   repeatedChange,

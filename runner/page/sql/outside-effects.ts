@@ -22,8 +22,10 @@ export function findOutsideEffect(code: string): string | undefined {
 }
 
 /** psql starts a program for a backquote, and for output to `|command`. */
-function findProgram({ name, args }: PsqlCommand): string | undefined {
-  return name === '!' || /`|(?:^|\s)\|/.test(args) ? `\\${name}` : undefined;
+export function findProgram({ name, args }: PsqlCommand): string | undefined {
+  const unquoted = args.replaceAll(/'(?:[^'\\]|\\.)*'/g, "''");
+  const pipes = /^(?:gx?|o|out|w|write)$/.test(name) && /(?:^|\s)\|/.test(unquoted);
+  return name === '!' || pipes || unquoted.includes('`') ? `\\${name}` : undefined;
 }
 
 /** Matches a text that begins with a statement which commits, or has one after a semicolon. */

@@ -32,5 +32,5 @@ export function isRehearsal(call: Call): boolean {
   const dashes = texts.indexOf('--');
   return texts
     .slice(0, dashes < 0 ? undefined : dashes)
-    .some((text) => /^(?:--help|--dry-?run(?:=(?!none$|false$).*)?)$/.test(text));
+    .some((text) => /^(?:--?help|--dry-?run(?:=(?!none$|false$).*)?)$/.test(text));
 }

@@ -3,7 +3,7 @@ import type { Step } from '../../../model/runbook.ts';
 import { readCommands, type ShellRedirection } from '../shell/commands.ts';
 
 /** No option makes one of them write a file or start another program. */
-const readers: ReadonlySet<string> = new Set([
+export const readers: ReadonlySet<string> = new Set([
   ...[':', '[', 'basename', 'cat', 'cd', 'cmp', 'cut', 'df', 'diff', 'dirname', 'du', 'echo'],
   ...['false', 'free', 'grep', 'head', 'id', 'jq', 'ls', 'nproc', 'printenv', 'printf', 'ps'],
   ...['pwd', 'seq', 'stat', 'tail', 'test', 'tr', 'true', 'uname', 'uptime', 'wc', 'which'],

@@ -1,5 +1,6 @@
 // Programs that always change something, or do so with certain options.
-import { optionValue } from '../shell/inner-commands.ts';
+import { type Call, optionValue } from '../shell/inner-commands.ts';
+import { awsOptions } from '../shell/known-options.ts';
 import { destructive, mutating, type Recogniser, textsOf } from './change.ts';
 
 interface OptionTool {
@@ -22,7 +23,11 @@ const tools: readonly OptionTool[] = [
     unless: / (?:-n|--no-act) /,
     isDestructive: true,
   },
-  { names: /^(?:terraform|tofu)$/, needs: /(?<= apply(?: .*)?) -destroy /, isDestructive: true },
+  {
+    names: /^(?:terraform|tofu|terragrunt)$/,
+    needs: /(?<= apply(?: .*)?) -destroy /,
+    isDestructive: true,
+  },
   { names: /^kafka-topics(?:\.sh)?$/, needs: / --delete /, isDestructive: true },
   { names: /^kafka-delete-records(?:\.sh)?$/, isDestructive: true },
   {
@@ -47,8 +52,24 @@ const tools: readonly OptionTool[] = [
   { names: /^pg_restore$/, unless: / (?:-l|--list) / },
   { names: /^(?:passwd|chage)$/, unless: /^ (?:-S|--status|--list) / },
   { names: /^init$/, needs: /^ [016] / },
-  { names: /^(?:fsck(?:\..+)?|e2fsck|xfs_repair|modprobe|logrotate)$/, unless: / -\w*[nNd]\w* / },
-  { names: /^(?:fdisk|sfdisk|parted|sgdisk)$/, unless: / (?:-l|-d|-p|--list|--dump|print) / },
+  { names: /^fsck(?:\..+)?$/, unless: / -\w*[nN]\w* / },
+  { names: /^(?:e2fsck|xfs_repair)$/, unless: / -\w*n\w* / },
+  { names: /^modprobe$/, unless: / (?:-\w*[ncD]\w*|--show\S*) / },
+  { names: /^logrotate$/, unless: / (?:-\w*d\w*|--debug) / },
+  { names: /^fdisk$/, unless: / (?:-u?[lx]u?|--list|--list-details) / },
+  { names: /^sfdisk$/, unless: / (?:-[dFgJlns]|--(?:dump|json|list|list-free|no-act|show-\w+)) / },
+  {
+    // It executes all of its options in turn, so any that does not only show something counts.
+    names: /^sgdisk$/,
+    needs:
+      / (?:-(?![DEfFLOpvV]*(?:i\d*)? )[a-zA-Z]|--(?!(?:display-alignment|end-of-largest|first-(?:aligned-)?in-largest|info|list-types|print|print-mbr|verify|version)[ =]))\S* /,
+    unless: / (?:-P|--pretend) /,
+  },
+  {
+    names: /^parted$/,
+    needs: / (?:mklabel|mktable|mkpart|name|rescue|resizepart|rm|(?:disk_)?(?:set|toggle)|type) /,
+  },
+  { names: /^parted$/, unless: / (?:-l|--list|print|align-check) / },
   { names: /^mdadm$/, needs: / --(?:create|add|remove|fail|stop|grow|zero-superblock) / },
   { names: /^mount$/, needs: / (?:-a|\S*[/$]\S*) / },
   { names: /^swapon$/, needs: / (?:-a|[/$]\S*) / },
@@ -91,7 +112,7 @@ const tools: readonly OptionTool[] = [
 ];
 
 export const optionChange: Recogniser = (call) => {
-  const line = ` ${textsOf(call).join(' ')} `;
+  const line = ` ${listOwnWords(call).join(' ')} `;
   const tool = tools.find(
     ({ names, needs, unless }) =>
       names.test(call.name) && (needs?.test(line) ?? true) && !unless?.test(line),
@@ -102,6 +123,14 @@ export const optionChange: Recogniser = (call) => {
   const command = /^-[a-zA-Z-]+$/.test(option) ? `${call.name} ${option}` : call.name;
   return tool.isDestructive ? destructive(command) : mutating(command);
 };
+
+/** Leaves out the global options of `aws`, which may stand between any two of its words. */
+function listOwnWords(call: Call): readonly string[] {
+  const texts = textsOf(call);
+  if (call.name !== 'aws') return texts;
+  const isGlobal = (text = ''): boolean => awsOptions.includes(text);
+  return texts.filter((text, at) => !isGlobal(text.split('=')[0]) && !isGlobal(texts[at - 1]));
+}
 
 /** Signals to processes that the page has started itself change nothing of the system. */
 export const signalChange: Recogniser = (call) => {

@@ -1,11 +1,11 @@
 // Recognizes the changes of an SQL step in the trees of PostgreSQL's parser.
-import type { Node } from 'libpg-query';
+import type { FuncCall, Node } from 'libpg-query';
 import type { RecognisedChange } from '../../../model/runbook.ts';
-import { listCalls, listExecuted } from '../../sql/effects.ts';
+import { listExecuted } from '../../sql/effects.ts';
 import { changingFunction } from '../../sql/outside-effects.ts';
-import { listEntries } from '../../sql/parser.ts';
-import type { SqlStatement } from '../../sql/script.ts';
-import { destructive, gravest, mutating } from './change.ts';
+import { findNodes, listEntries } from '../../sql/parser.ts';
+import { listStatements, readSqlScript, type SqlStatement } from '../../sql/script.ts';
+import { destructive, gravest, mutating, type Recogniser } from './change.ts';
 import { statementChange } from './sql.ts';
 
 /** These may also stand inside another statement, as in `WITH gone AS (DELETE …)`. */
@@ -31,15 +31,37 @@ const definitions: readonly (readonly [RegExp, string])[] = [
 /** Returns the gravest change that a statement is known to make. */
 export function findSqlChange(statement: SqlStatement): RecognisedChange | undefined {
   const { nodes, texts } = listExecuted(statement);
-  const called = listCalls(nodes).find((name) => changingFunction.test(name));
   return gravest([
     ...nodes.map(
       (node) =>
         findDestruction(node) ?? findUtility(node) ?? findDefinition(node) ?? findWrite(node),
     ),
     ...texts.map(statementChange),
-    called === undefined ? undefined : mutating(called),
+    ...findNodes(nodes, 'FuncCall').map(findCallChange),
   ]);
+}
+
+/** The parser also knows the functions that a shell step calls through psql, however their names are quoted. */
+export const psqlCallChange: Recogniser = ({ name, args, input }) => {
+  if (name !== 'psql') return undefined;
+  const nodes = [...args, ...input]
+    .map(({ text }) => text.replace(/^--command=|^-[a-zA-Z]*?c(?=\w+\s)/, ''))
+    .filter((text) => text.includes('('))
+    .flatMap((text) => listStatements(readSqlScript(text)))
+    .flatMap((statement) => listExecuted(statement).nodes);
+  return gravest(findNodes(nodes, 'FuncCall').map(findCallChange));
+};
+
+/** An extension may be in any schema, so only the last part of the name counts. */
+function findCallChange({ funcname, args = [] }: FuncCall): RecognisedChange | undefined {
+  const name = findNodes(funcname, 'String').at(-1)?.sval ?? '';
+  if (changingFunction.test(name)) return mutating(name);
+  if (!/^dblink(?:_open|_send_query)?$/.test(name)) return undefined;
+  // The query runs in a session of its own, which is not read-only. Only a flag can follow it.
+  const query = args.findLast((arg) => !('A_Const' in arg && arg.A_Const.boolval));
+  const text = query && 'A_Const' in query ? query.A_Const.sval?.sval : undefined;
+  if (text === undefined) return mutating(name);
+  return gravest(listStatements(readSqlScript(text)).map(findSqlChange));
 }
 
 function findDestruction(node: Node): RecognisedChange | undefined {
@@ -53,7 +75,10 @@ function findDestruction(node: Node): RecognisedChange | undefined {
 function findUtility(node: Node): RecognisedChange | undefined {
   if ('VacuumStmt' in node) return node.VacuumStmt.is_vacuumcmd ? mutating('VACUUM') : undefined;
   if (!('CopyStmt' in node)) return undefined;
-  return node.CopyStmt.is_from || node.CopyStmt.is_program ? mutating('COPY') : undefined;
+  // The name is that of a file or a program on the server.
+  return node.CopyStmt.is_from || node.CopyStmt.filename !== undefined
+    ? mutating('COPY')
+    : undefined;
 }
 
 function findDefinition(node: Node): RecognisedChange | undefined {

@@ -14,7 +14,7 @@ import { destructive, gravest, isRehearsal, mutating, type Recogniser } from './
 import { fileChange } from './files.ts';
 import { requestChange } from './http.ts';
 import { optionChange, signalChange } from './options.ts';
-import { findSqlChange } from './postgresql.ts';
+import { findSqlChange, psqlCallChange } from './postgresql.ts';
 import { type ProgramChange, programChange, queryChange } from './programs.ts';
 import { databaseChange, statementChange } from './sql.ts';
 import { verbChange } from './verbs.ts';
@@ -123,6 +123,7 @@ const recognisers: readonly Recogniser[] = [
   optionChange,
   verbChange,
   databaseChange,
+  psqlCallChange,
   requestChange,
   interpreterChange,
 ];

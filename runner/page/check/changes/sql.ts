@@ -10,7 +10,7 @@ export const databaseClients =
 
 const destroys = /^(?:drop\s+(?:table|database|schema|keyspace)\b|truncate(?=\s))/i;
 const changes =
-  /^(?:insert\s+(?:into|ignore|or)|replace\s+into|merge\s+into|upsert\s+into|delete\s+from|update(?=\s[^;]*\sset\s)|(?:create|alter|drop|rename)(?=\s+(?!temp))|(?:grant|revoke|call|kill|flush|purge|optimize|refresh|reindex|cluster)(?=\s)|vacuum|copy(?=\s+[^\s(]+(?:\s*\([^)]*\))?\s+from\s)|load\s+data|set\s+(?:global|persist)|(?:start|stop|reset)\s+(?:slave|replica|master)|change\s+(?:master|replication))\b/i;
+  /^(?:insert\s+(?:into|ignore|or)|replace\s+into|merge\s+into|upsert\s+into|delete\s+from|update(?=\s[^;]*\sset\s)|(?:create|alter|drop|rename)(?=\s+(?!temp))|(?:grant|revoke|call|kill|flush|purge|optimize|refresh|reindex|repack|cluster)(?=\s)|vacuum|copy(?=\s+[^\s(]+(?:\s*\([^)]*\))?\s+from\s)|load\s+data|set\s+(?:global|persist)|(?:start|stop|reset)\s+(?:slave|replica|master)|change\s+(?:master|replication))\b/i;
 /** Files are not read, but these names say enough. */
 const loadedFile = /dump|backup|restore|migrat|schema|seed|\.gz\b/i;
 const mongoDestroys = /\.(drop|dropDatabase)\(/;

@@ -7,6 +7,8 @@ export interface VerbTool {
   readonly destructive?: string;
   /** Arguments with which it changes nothing. */
   readonly unless?: string;
+  /** First operands below which it changes only its own settings, as in `gcloud config set`. */
+  readonly localGroups?: string;
   /** The verb may be any operand, as in `gcloud compute instances delete`. */
   readonly isAnywhere?: true;
   readonly ignoresCase?: true;
@@ -17,7 +19,10 @@ const containerVerbs =
 const packageVerbs =
   'install|reinstall|remove|erase|purge|autoremove|upgrade|dist-upgrade|full-upgrade|downgrade|uninstall|clean';
 const cloudVerbs =
-  'create|update|set|add|remove|start|stop|restart|reset|resize|scale|deploy|patch|import|restore|failover|promote|upgrade|enable|disable|attach|detach|deallocate|reimage|redeploy|swap|suspend|resume|rollback|rm|mv|(?:add|remove|set|update|attach|detach|delete|restore|promote)-[\\w-]+';
+  'create|update|set|add|remove|start|stop|restart|reset|resize|scale|deploy(?! \\S+ (?:list|describe))|patch|import|restore|failover|promote|upgrade|enable|disable|attach|detach|deallocate|reimage|redeploy|swap|suspend|resume|rollback|rm|mv|(?:add|remove|set|update|attach|detach|delete|restore|promote)-[\\w-]+';
+
+/** Terragrunt hands a command on, as in `run --all apply`. The value of an option may stand between them. */
+const handedOn = '(?:(?:run-all|run|stack run) (?:\\S+ )?)?';
 
 export const verbTools: readonly VerbTool[] = [
   {
@@ -35,7 +40,7 @@ export const verbTools: readonly VerbTool[] = [
   {
     names: 'apt|apt-get|aptitude|dnf|yum|microdnf|zypper|apk|snap|brew',
     mutating: `${packageVerbs}|update|add|del|refresh|in|rm|up|patch`,
-    unless: '-s|--simulate|--assumeno|--just-print',
+    unless: '-s|--simulate|--assumeno|--just-print|--list',
   },
   { names: 'apt-mark', mutating: 'hold|unhold' },
   {
@@ -93,9 +98,8 @@ export const verbTools: readonly VerbTool[] = [
   },
   {
     names: 'terraform|tofu|terragrunt',
-    mutating:
-      '(?:run-all )?apply|import|taint|untaint|force-unlock|state (?:rm|mv|push)|workspace delete',
-    destructive: '(?:run-all )?destroy',
+    mutating: `${handedOn}(?:apply|import|taint|untaint|force-unlock|state (?:rm|mv|push)|workspace delete)`,
+    destructive: `${handedOn}destroy`,
   },
   { names: 'pulumi', mutating: 'up|import|refresh', destructive: 'destroy' },
   { names: 'nomad', mutating: '(?:job |alloc |node )?(?:run|stop|restart|revert|scale|drain)' },
@@ -118,7 +122,7 @@ export const verbTools: readonly VerbTool[] = [
     names: 'gcloud|az|doctl|eksctl|openstack|hcloud',
     mutating: cloudVerbs,
     destructive: 'delete|purge',
-    unless: 'config|account|list|describe|show',
+    localGroups: 'config|account',
     isAnywhere: true,
   },
   {
@@ -148,6 +152,7 @@ export const verbTools: readonly VerbTool[] = [
     mutating:
       'write|delete|patch|kv (?:put|patch|delete|undelete|rollback)|(?:token|lease) (?:revoke|create)|policy (?:write|delete)|(?:secrets|auth|audit) (?:enable|disable|tune|move)|operator (?:seal|unseal|init|rekey|rotate|step-down|raft (?:join|remove-peer|snapshot restore))',
     destructive: 'kv (?:destroy|metadata delete)',
+    unless: '--?status(?:=true)?',
   },
   {
     names: 'nodetool',

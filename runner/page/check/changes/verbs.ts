@@ -15,6 +15,7 @@ const tools = verbTools.map((tool) => {
     mutating: verbs(tool.mutating),
     destructive: tool.destructive === undefined ? undefined : verbs(tool.destructive),
     unless: tool.unless === undefined ? undefined : new RegExp(`^(?:${tool.unless})$`),
+    localGroups: tool.localGroups === undefined ? undefined : verbs(tool.localGroups),
     isAnywhere: tool.isAnywhere === true,
   };
 });
@@ -22,7 +23,8 @@ const tools = verbTools.map((tool) => {
 export const verbChange: Recogniser = (given) => {
   const call = withoutGroup(given);
   const tool = tools.find(({ names }) => names.test(call.name));
-  if (tool === undefined || textsOf(call).some((text) => tool.unless?.test(text))) return undefined;
+  if (tool === undefined || isExempt(call)) return undefined;
+  if (phrasesOf(call, false).some((phrase) => tool.localGroups?.test(phrase))) return undefined;
   const lines = call.name.endsWith('-cli')
     ? call.input.flatMap(({ text }) => text.split('\n'))
     : [];
@@ -35,6 +37,18 @@ export const verbChange: Recogniser = (given) => {
     }),
   );
 };
+
+/** Whether a listed tool has an option with which it changes nothing, as in `apt-get -s remove`. */
+export function isExempt(given: Call): boolean {
+  const call = withoutGroup(given);
+  const tool = tools.find(({ names }) => names.test(call.name));
+  return textsOf(call).some((text) => tool?.unless?.test(text));
+}
+
+/** Whether an operand stands behind an option that may take a value, or is a variable that may have options. */
+export function mayBeValue(word: ShellWord, { args }: Call): boolean {
+  return word.text.startsWith('$') || /^-[^=]+$/.test(args[args.indexOf(word) - 1]?.text ?? '');
+}
 
 /** `docker compose up` is read as `docker-compose up`, and `k3s kubectl` as `kubectl`. */
 function withoutGroup(call: Call): Call {
@@ -54,13 +68,13 @@ function withoutGroup(call: Call): Call {
 function phrasesOf(call: Call, isAnywhere: boolean): readonly string[] {
   const { args } = call;
   const { operands } = call.name === 'docker' ? readOptions(args, '') : optionsOf(call);
-  const mayBeValue = (word: ShellWord): boolean =>
-    word.text.startsWith('$') || /^-[^=]+$/.test(args[args.indexOf(word) - 1]?.text ?? '');
   const phrases: string[] = [];
   for (const [index, word] of operands.slice(0, 12).entries()) {
     const words = operands.slice(index, index + 4);
     phrases.push(words.map(({ text }) => text).join(' '));
-    if (!isAnywhere && (!mayBeValue(word) || looking.test(word.text))) break;
+    const isDoubtful = mayBeValue(word, call);
+    if (!isAnywhere && (!isDoubtful || looking.test(word.text))) break;
+    if (!isDoubtful && /^(?:list|describe|show)$/.test(word.text)) break;
   }
   return phrases;
 }

@@ -3,6 +3,7 @@ import { allSteps, includeUndos } from '../../../model/outline.ts';
 import type { Step } from '../../../model/runbook.ts';
 import { namesSetBy } from '../../../model/step-variables.ts';
 import { expandStep, findUnreadFile, locateInStep } from '../../sql/included-files.ts';
+import { findProgram } from '../../sql/outside-effects.ts';
 import { listStatements, readSqlScript, type SqlStatement } from '../../sql/script.ts';
 import { followTransactions, readControl } from '../../sql/transactions.ts';
 import { resultVariables } from '../../sql/variables.ts';
@@ -29,6 +30,7 @@ export function* sql({ runbook, traces, lines }: CheckedPage): Iterable<Violatio
       ...findValues(step, known),
       ...findEscapes(step),
       ...(step.risk === 'read-only' ? findWritable(step) : findUnbalanced(step)),
+      ...(step.risk === 'read-only' ? [...findPrograms(step), ...findLocks(step)] : []),
       ...findPartialChange(step),
       ...findLostState(step, expanded.slice(index + 1)),
       ...findFrozenStatistics(step),
@@ -121,6 +123,36 @@ function* findWritable({ code }: Step): Iterable<Finding> {
     const { text, at } = quoteStart(statement);
     const message = `Unexpected \`${text}\` in an SQL step: a read-only step already runs in a transaction, and must stay in it`;
     yield { code: 'check/sql-session', at, message, hint: 'remove the statement' };
+  }
+}
+
+/** `findEscapes` refuses `\!` in any step. */
+function* findPrograms({ code }: Step): Iterable<Finding> {
+  for (const part of readSqlScript(code).parts) {
+    const command = part.kind === 'command' && part.name !== '!' ? findProgram(part) : undefined;
+    if (command === undefined) continue;
+    yield {
+      code: 'check/read-only-change',
+      at: { start: part.start, end: part.end },
+      message: `Unexpected shell command behind \`${command}\` in a read-only step: no transaction limits what it does`,
+      hint: 'write a `bash` step for it',
+    };
+  }
+}
+
+/** The parser's number for `ACCESS SHARE`, which is the lock that any query takes. */
+const accessShare = 1;
+
+function* findLocks({ code }: Step): Iterable<Finding> {
+  for (const statement of listStatements(readSqlScript(code))) {
+    const { node } = statement;
+    if (node === undefined || !('LockStmt' in node) || node.LockStmt.mode === accessShare) continue;
+    yield {
+      code: 'check/read-only-change',
+      at: quoteStart(statement).at,
+      message:
+        'Unexpected `LOCK` in a read-only step, expected `risk=mutating`: it makes other clients wait',
+    };
   }
 }
 

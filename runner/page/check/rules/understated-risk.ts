@@ -1,4 +1,6 @@
 import type { Step } from '../../../model/runbook.ts';
+import type { StepTrace } from '../changes/recognise.ts';
+import { findDestroyingSubcommand } from '../changes/subcommands.ts';
 import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
 
 /** Readers must be warned of a step that destroys something, and every policy trusts `risk=read-only`. */
@@ -13,6 +15,28 @@ export function* understatedRisk({ traces, lines }: CheckedPage): Iterable<Viola
         code: step.risk === 'read-only' ? 'check/read-only-destruction' : 'check/understated-risk',
         span: codeSpan(lines, step, at),
         message: `Unexpected \`${command}\` in ${describeRisk(step)}, expected \`risk=destructive\``,
+      };
+    }
+  }
+}
+
+/** The same goes for a tool that nobody has listed, if its subcommand is a word such as `delete`. */
+export function* destroyingSubcommand({ traces, lines }: CheckedPage): Iterable<Violation> {
+  for (const { step, events, changes } of traces) {
+    if (step.risk !== 'read-only') continue;
+    const named = new Set(
+      changes.filter((change) => isRefused(change, step)).map(({ at }) => at.start),
+    );
+    for (const event of events) {
+      if (event.kind !== 'call' || named.has(event.at.start)) continue;
+      const command = findDestroyingSubcommand(event.call);
+      if (command === undefined) continue;
+      named.add(event.at.start);
+      yield {
+        code: 'check/read-only-destruction',
+        span: codeSpan(lines, step, event.at),
+        message: `Unexpected \`${command}\` in a read-only step, expected \`risk=destructive\``,
+        hint: 'if it only reads, put `<!-- runbook ignore check/read-only-destruction: the reason -->` above the step',
       };
     }
   }
@@ -34,14 +58,15 @@ function mayOnlyRead(command: string, rest: string): boolean {
   return keepsOutput.test(command) && !fixedPath.test(command.startsWith('>') ? command : line);
 }
 
+function isRefused({ risk, command, at }: StepTrace['changes'][number], { code }: Step): boolean {
+  return risk === 'destructive' || !mayOnlyRead(command, code.slice(at.start));
+}
+
 /** An alert runs a read-only step without asking anybody, so it must have no other change either, such as `rm`. */
 export function* readOnlyChange({ traces, lines }: CheckedPage): Iterable<Violation> {
   for (const { step, changes } of traces) {
     if (step.risk !== 'read-only') continue;
-    const change = changes.find(
-      ({ risk, command, at }) =>
-        risk === 'mutating' && !mayOnlyRead(command, step.code.slice(at.start)),
-    );
+    const change = changes.find((each) => each.risk === 'mutating' && isRefused(each, step));
     if (change === undefined) continue;
     yield {
       code: 'check/read-only-change',

@@ -63,6 +63,21 @@ const shells = /^(?:ba|da|z|k|a)?sh$/;
 const containerExec: Wrapper = { letters: 'euw', long: 'env env-file user workdir index', skip: 1 };
 const sshLetters = 'BbcDEeFIiJLlmOopPQRSWw';
 
+/** The programs that run one command on many hosts, which their options name. */
+const parallelShells = new Map<string, Wrapper>(
+  Object.entries({
+    pdsh: { letters: 'fFglMRtuwxX' },
+    pssh: {
+      letters: 'eghHloOptxX',
+      long: 'errdir extra-arg extra-args host hosts option outdir par timeout user',
+    },
+    clush: {
+      letters: 'fgloORstuwxX',
+      long: 'command_timeout connect_timeout fanout group hostfile options user worker',
+    },
+  }),
+);
+
 /** Undefined if the program is not known to run others. */
 export function innerOf(call: Call): readonly Inner[] | undefined {
   const { name, args, input } = call;
@@ -70,7 +85,7 @@ export function innerOf(call: Call): readonly Inner[] | undefined {
   if (name === 'eval') return [{ script: joinWords(args, ' ') }];
   if (name === 'trap') return behind(args, { letters: '' }).slice(0, 1).map(asScript);
   if (shells.test(name)) return ofShell(call);
-  if (name === 'ssh' || name === 'pdsh' || name === 'pssh' || name === 'clush') return ofSsh(call);
+  if (name === 'ssh' || parallelShells.has(name)) return ofSsh(call);
   if (name === 'watch' || name === 'parallel')
     return [{ script: joinWords(behind(args, { letters: 'jn' }), ' '), isElsewhere: true }];
   if (name === 'find') return ofFind(args);
@@ -108,16 +123,21 @@ function elsewhere(scripts: readonly ShellWord[]): readonly Inner[] {
 }
 
 /** The command behind a wrapper's own options, operands and `NAME=value`. */
-function behind(
+function behind(args: readonly ShellWord[], wrapper: Wrapper): readonly ShellWord[] {
+  const words = listOperands(args, wrapper);
+  const first = words.findIndex(({ text }) => !/^(?:\w+=|-$|\d+$)/.test(text));
+  return first < 0 ? [] : words.slice(first);
+}
+
+/** The words behind a wrapper's own options and operands. */
+function listOperands(
   args: readonly ShellWord[],
   { letters, long = '', skip = 0 }: Wrapper,
 ): readonly ShellWord[] {
   const options = { long: long.split(' ').map((name) => `--${name}`), stop: true };
   const rest = readOptions(args, letters, options).operands.slice(skip);
   // Options may also follow the host or the container.
-  const words = skip === 0 ? rest : readOptions(rest, letters, options).operands;
-  const first = words.findIndex(({ text }) => !/^(?:\w+=|-$|\d+$)/.test(text));
-  return first < 0 ? [] : words.slice(first);
+  return skip === 0 ? rest : readOptions(rest, letters, options).operands;
 }
 
 function ofShell({ args, input }: Call): readonly Inner[] {
@@ -131,15 +151,11 @@ function ofShell({ args, input }: Call): readonly Inner[] {
 
 /** `ssh` joins its operands with spaces, and a shell on the host reads the result. */
 function ofSsh({ name, args, input }: Call): readonly Inner[] {
-  const isSsh = name === 'ssh';
   // An unknown, unquoted `$OPTIONS` is not the host.
   const given = args.filter(
     ({ text }) => !/^\$\{?\w*(?:OPT|FLAG|ARG)\w*(?:\[@\])?\}?$/i.test(text),
   );
-  const { operands } = readOptions(given, isSsh ? sshLetters : 'ghHlptwx', { stop: true });
-  const words = isSsh
-    ? readOptions(operands.slice(1), sshLetters, { stop: true }).operands
-    : operands;
+  const words = listOperands(given, parallelShells.get(name) ?? { letters: sshLetters, skip: 1 });
   return elsewhere(words.length === 0 ? input : [joinWords(words, ' ')]);
 }
 

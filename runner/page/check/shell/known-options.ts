@@ -7,7 +7,22 @@ interface Grammar {
   readonly stop?: boolean;
 }
 
+/** The global options of `aws` that take a value. They may stand anywhere, also between the service and its verb. */
+export const awsOptions = [
+  '--ca-bundle',
+  '--cli-binary-format',
+  '--cli-connect-timeout',
+  '--cli-read-timeout',
+  '--color',
+  '--endpoint-url',
+  '--output',
+  '--profile',
+  '--query',
+  '--region',
+];
+
 const grammars: Readonly<Record<string, Grammar>> = {
+  aws: { letters: '', long: awsOptions },
   curl: {
     letters: 'AbcCdDeEFhHKmoPQrtTuUwxXyYz',
     long: [
