@@ -22,7 +22,7 @@ const syntaxes = {
   ),
   // `password=hunter2`, `"api_key": "hunter2"`, `define('DB_PASSWORD', 'hunter2')`
   assigned: new RegExp(
-    String.raw`(?:(?:["']\]?)?[ \t]{0,40}(?:=>|:=|:|=(?= ))[ \t]{0,40}|(?:["']\]?)?[ \t]{0,40}=|(?<=\(['"]\w+)['"], ?(?=['"]))${value}`,
+    String.raw`(?:(?:["']\]?)?[ \t]{0,40}(?:=>|:=|:|=(?= ))[ \t]{0,40}|(?:["']\]?)?[ \t]{0,40}=|(?<=\( ?['"]\w+)['"], ?(?=['"]))${value}`,
     'dy',
   ),
   // `<password>hunter2</password>`

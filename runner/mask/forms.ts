@@ -3,6 +3,7 @@ import { findAssignedSecrets } from './assignments.ts';
 import { isNoValue, looksGenerated } from './names.ts';
 import { findRandomWords } from './random-words.ts';
 import { compileForm, locateGroups, type Span } from './spans.ts';
+import { findTableSecrets } from './tables.ts';
 
 /** Formats that only secrets have. */
 export const tokenFormats = [
@@ -91,7 +92,7 @@ const forms = [
 
 /** Matches a secret in a sentence, as in `the password is hunter22` or `password for root@db: hunter22`. */
 const inSentence =
-  /\b(?:password|passphrase|token|api key(?= is))(?:(?: is generated)? for \S{1,80}:| is:?| was| to)?[ \t]{1,40}["'`]?([^\s"'`]*[^\s"'`.,;:)])/dgi;
+  /\b(?:password|passphrase|token|api key(?= is))(?:(?: is generated)? for (?:the )?(?:user |account |role )?\S{1,80}(?: user)?:| is:?| was| to)?[ \t]{1,40}["'`]?([^\s"'`]*[^\s"'`.,;:)])/dgi;
 
 type Finder = (text: string) => readonly Span[];
 
@@ -112,6 +113,7 @@ function findInPlainText(text: string): readonly Span[] {
       (span) => looksGenerated(read(span)) && !isNoValue(read(span)) && !read(span).includes('='),
     ),
     findAssignedSecrets(text),
+    findTableSecrets(text),
     findRandomWords(text),
   ].flat();
 }

@@ -135,10 +135,16 @@ export function isNamedSecret(name: string, value: string): boolean {
   }
 }
 
+/** Matches a word that the names of Secrets have, and a passphrase of random words mostly has not. */
+const objectWord =
+  /\b(?:admin|api|auth|ca|certs?|config|cred(?:ential)?s|db|dev|keys?|prod|production|registry|secrets?|staging|tls|token|user)\b/;
+
 /** A Secret is also an object of Kubernetes, as in `existingSecret: redis` or `SECRET=ingress-tls-prod`. */
 function namesObject(name: string, value: string): boolean {
   if (/(?:existing|pull|tls|k8s)[_-]?secret$/i.test(name)) return /^[a-z][a-z\d.-]*$/.test(value);
-  return /^-*secret$/i.test(name) && /^[a-z]+\d?(?:[.-](?:[a-z]+\d?|\d{1,4}))+$/.test(value);
+  const isName = /^[a-z]+\d?(?:[.-](?:[a-z]+\d?|\d{1,4}))+$/.test(value);
+  const mayBePassphrase = value.split(/[.-]/).length > 2 && !objectWord.test(value);
+  return /^-*secret$/i.test(name) && isName && !mayBePassphrase;
 }
 
 /** `PASS` also counts the tests that have passed, and `PWD` is also the working directory. */

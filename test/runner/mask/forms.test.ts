@@ -97,6 +97,13 @@ const secrets = [
   ['cannot renew token: #', 'madeup43madeup'],
   ['failed to set password: #', 'swordfish'],
   ['cannot connect with token: #', 'swordfish'],
+  ['+----+----+\n| user | Password |\n+----+----+\n| app | # |\n+----+----+', 'swordfish'],
+  ['user\tpassword\napp\t#\n', 'swordfish'],
+  ['TOKEN                     TTL\n#   23h\n', 'abcdef.0123456789abcdef'],
+  ['SECRET=#', 'correct-horse-battery-staple'],
+  ['jwt:\n  secret: #', 'purple-monkey-dishwasher'],
+  ["define( 'DB_PASSWORD', '#' );", 'swordfish'],
+  ['Generated password for user admin: #', 'hunter22'],
 ] as const;
 
 /** A browser does not load the rules for these. */
@@ -117,9 +124,13 @@ const furtherSecrets = [
   ['open #,', `GR1348941${'madeup43'.repeat(2)}made`],
   ['open #,', `dapi${'ab12'.repeat(8)}`],
   ['open #', `LTAI${'Madeup43'.repeat(2)}made`],
-  ['+----+----+\n| user | Password |\n+----+----+\n| app | # |\n+----+----+', 'swordfish'],
-  ['user\tpassword\napp\t#\n', 'swordfish'],
-  ['TOKEN                     TTL\n#   23h\n', 'abcdef.0123456789abcdef'],
+  ['"app" "#"', 'Bd72mmQ9wRt5yb'],
+  ['    stats auth admin:#', 'swordfish'],
+  ['user admin insecure-password #', 'swordfish'],
+  ['| wsrep_sst_auth | sst:# |', 'swordfish'],
+  ['jdbc:oracle:thin:scott/#@db:1521/shop', 'swordfish'],
+  ['PASSWORD elastic = #', 'swordfish'],
+  ['Password for the [elastic] user successfully reset.\nNew value: #', 'swordfish'],
 ] as const;
 
 test.each(secrets)('in %j, only %j is masked, every time', (line, secret) => {
