@@ -109,12 +109,16 @@ interface CheckedStep {
   readonly values: CheckValues;
 }
 
-/** A row that leads to a later step of the check is followed. Any other leads to the Verification, or ends the check. */
+/**
+ * A row that ends the page, or leads to a later step of the check, is followed. Any other leads to the Verification, or
+ * ends the check.
+ */
 function confineWay(
   way: Transition,
   { step, steps, verification, values }: CheckedStep,
 ): Transition {
   if (way.kind === 'next') return way;
+  if (way.kind === 'return') return { kind: 'jump' };
   const done = steps.slice(0, steps.indexOf(step) + 1);
   const ahead = steps.slice(done.length);
   if (way.kind === 'jump' && ahead.some(({ id }) => id === way.step)) return way;

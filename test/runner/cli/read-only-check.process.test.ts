@@ -105,6 +105,14 @@ describe('the check', () => {
     });
   });
 
+  test('ends at a row that says `Done`, without the Verification', async () => {
+    const files = { 'docs/lag.md': lag.replace('[Verification](#verification)', 'Done') };
+    const { check } = await createProject({}, files);
+    const { exitCode, calls } = await check('--param NODE=db-b');
+    expect(calls).toEqual(['list', 'plan db-b', 'status']);
+    expect(exitCode).toBe(0);
+  });
+
   test('does not count output that only takes `anything else`', async () => {
     const { check } = await createProject({}, { 'answers/status': 'echo synchronized' });
     const { exitCode, stdout, recorded } = await check();
