@@ -1,9 +1,11 @@
 // Converts one fenced block: of scrut, of runme, or written for people.
 
+import { isPlainQuery } from '../../page/check/changes/plain-query.ts';
+import { commonProgram } from '../../page/check/loose-ends.ts';
 import { isSiteWord } from '../../page/parse/site-words.ts';
 import { builtInLanguages } from '../../page/parse/step-block.ts';
 import { readExpectedLine } from './expected-line.ts';
-import { callsKnownPrograms, fromProse, type ProseContext } from './from-prose.ts';
+import { callsKnownPrograms, fromProse, mayChange, type ProseContext } from './from-prose.ts';
 import { fromSql } from './from-sql.ts';
 import { harnessNotes } from './harness.ts';
 import {
@@ -16,7 +18,7 @@ import {
   unknownRisk,
 } from './page.ts';
 import { hasUnknownPrompt, isTranscript } from './prompts.ts';
-import { savedScript } from './restraint.ts';
+import { leaveToPerson, savedScript } from './restraint.ts';
 import { areRunmeWords, readRunmeWords } from './runme-words.ts';
 import { isScript } from './untyped.ts';
 
@@ -77,6 +79,22 @@ export function hasCommands({ fence, language, content }: Block): boolean {
   return fence !== '' && (isTranscript(content) || callsKnownPrograms(content));
 }
 
+/** Whether a block for a shell has a prompt, or a line that begins with a common program. Output mostly has neither. */
+export function mayHaveCommands({ content }: Block): boolean {
+  const callsProgram = (text: string): boolean => {
+    const [, program = ''] = /^\s*(\S+) \S/.exec(text) ?? [];
+    return commonProgram.test(program);
+  };
+  return isTranscript(content) || hasUnknownPrompt(content) || content.some(callsProgram);
+}
+
+/** Whether the block would become a step that may change something. */
+export function isPossibleChange(block: Block): boolean {
+  if (builtInLanguages.get(block.language) === 'sql')
+    return !isPlainQuery(block.content.join('\n'));
+  return hasCommands(block) && mayChange(block);
+}
+
 function fromShellBlock(block: Block, context: ProseContext): Converted {
   const { fence, language, info, content, line } = block;
   const { notes, captions } = context;
@@ -95,6 +113,7 @@ function fromShellBlock(block: Block, context: ProseContext): Converted {
       notes.push({ line, message });
     return converted;
   }
+  if (context.isAboveChange && mayHaveCommands(block)) return leaveToPerson(block, notes);
   const message = hasUnknownPrompt(content)
     ? 'this block has an unknown prompt or only comments, so it is not a step: write prompts as `$ `'
     : 'this block does not look like complete commands, so it is not a step: make it `bash` if it is one';

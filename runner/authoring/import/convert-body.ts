@@ -6,8 +6,10 @@ import {
   asExample,
   convertBlock,
   hasCommands,
+  isPossibleChange,
   isShell,
   leaveOut,
+  mayHaveCommands,
   scrut,
   sessions,
 } from './blocks.ts';
@@ -15,7 +17,7 @@ import { type Line, parseBody, rangeOf, replaceLine } from './lines.ts';
 import type { Block, Converted, ImportNote } from './page.ts';
 import type { Placeholders } from './placeholders.ts';
 import { isTranscript } from './prompts.ts';
-import { restrainHidden } from './restraint.ts';
+import { leaveToPerson, restrainHidden } from './restraint.ts';
 import { areRunmeWords } from './runme-words.ts';
 
 export interface BodyOptions {
@@ -37,7 +39,7 @@ export function convertBody(body: readonly Line[], options: BodyOptions): Conver
   visit(tree, 'code', (node) => void blocks.push(readBlock(node, body)));
   const isScrut = blocks.some(({ language }) => scrut.test(language));
   const isForPeople = !isScrut && !blocks.some(({ info }) => areRunmeWords(info));
-  const writer = new BodyWriter(body, options, isScrut);
+  const writer = new BodyWriter(body, options, isScrut, blocks.findLast(isPossibleChange));
   writer.readChildren(tree);
   return { lines: writer.finish(), steps: writer.steps, isForPeople };
 }
@@ -59,6 +61,7 @@ class BodyWriter {
   readonly #body: readonly Line[];
   readonly #options: BodyOptions;
   readonly #isScrut: boolean;
+  readonly #lastChange: Block | undefined;
   readonly #shells = { open: 0 };
   readonly #written: (readonly Line[])[] = [];
   /** The index of the first line that has not been written yet. */
@@ -66,10 +69,11 @@ class BodyWriter {
   /** The block before this one in its section, if that became a step without a sample. */
   #unsampled: Block | undefined;
 
-  constructor(body: readonly Line[], options: BodyOptions, isScrut: boolean) {
+  constructor(body: readonly Line[], options: BodyOptions, isScrut: boolean, lastChange?: Block) {
     this.#body = body;
     this.#options = options;
     this.#isScrut = isScrut;
+    this.#lastChange = lastChange;
   }
 
   readChildren({ children }: Parents): void {
@@ -110,8 +114,11 @@ class BodyWriter {
   /** Returns undefined if the block stays as it is. */
   #convert(block: Block, first: Line, above?: Nodes, sample?: Code): Converted | undefined {
     if (this.#isScrut && !scrut.test(block.language)) return leaveOut(block, this.#options.notes);
+    const isAboveChange = block.line < (this.#lastChange?.line ?? 0);
     const mayBeOutput = this.#unsampled && !isCommandBelow(block, this.#unsampled);
     if (mayBeOutput) {
+      if (isAboveChange && isShell(block.language) && mayHaveCommands(block))
+        return leaveToPerson(block, this.#options.notes);
       this.#suggest(
         block,
         'this block is not compared with the output of the step above: if it should be, put it directly below that step as `text expect`',
@@ -127,6 +134,7 @@ class BodyWriter {
     }
     return convertBlock(block, {
       ...this.#options,
+      isAboveChange,
       shells: this.#shells,
       captions: listCodeSpans(above),
       restraint: restrainHidden(first),

@@ -31,6 +31,8 @@ export interface ProseContext {
   readonly notes: ImportNote[];
   /** The page is for an alert, so the receiver runs its read-only steps on a host of its own. */
   readonly isForAlert: boolean;
+  /** A later block may change something, so a run must not pass over this one. */
+  readonly isAboveChange: boolean;
   /** The number of shells that the commands so far have entered and not left. */
   readonly shells: { open: number };
   /** The code spans of the paragraph above the block. */
@@ -57,6 +59,13 @@ export function fromProse(block: Block, context: ProseContext): Converted | unde
     hasTakenSample: sample !== undefined,
     lacksSample: steps.at(-1)?.lacksSample === true,
   };
+}
+
+/** Whether a block for a shell has a command that is not known to only read. */
+export function mayChange(block: Block): boolean {
+  return (readShown(block) ?? []).some(
+    ({ code }) => !certainlyOnlyReads(new Placeholders('').replace(code).lines.join('\n')),
+  );
 }
 
 function readShown({ content, line }: Block): readonly Shown[] | undefined {
@@ -92,7 +101,9 @@ function writeCommand(shown: Shown, { info }: Block, context: ProseContext): Con
   const risk = statedRisk(info) ?? chooseRisk(script, isElsewhere);
   const restraint =
     context.restraint ??
-    (template === undefined ? undefined : restrainTemplate(script, template)) ??
+    (template === undefined
+      ? undefined
+      : restrainTemplate(script, template, context.isAboveChange && risk !== readOnlyRisk)) ??
     restrainRemote(script, risk === readOnlyRisk, isElsewhere);
   if (restraint !== undefined)
     notes.push({ line: shown.line, message: restraint.note, isSuggestion: true, unrun: 'step' });

@@ -82,9 +82,12 @@ function isComment(text: string): boolean {
   return /^\s*(?:#|$)/.test(text);
 }
 
+/** Matches a comment such as `# Keep a copy`. No command that root types begins with such a word. */
+const sentence = /^\s*#+ +[A-Z][a-z]*(?:[,.:]? |[.:]?$)/;
+
 /** Whether a block that was not understood seems to begin with some other prompt, such as `# ` or `mysql> `. */
 export function hasUnknownPrompt(lines: readonly string[]): boolean {
-  const first = lines.find((text) => text.trim() !== '') ?? '';
+  const first = lines.find((text) => text.trim() !== '' && !sentence.test(text)) ?? '';
   return /^\s*(?:[#%>❯➜]|\S+(?: \S+)?[$#>]) +\S/.test(first);
 }
 

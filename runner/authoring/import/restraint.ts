@@ -1,6 +1,7 @@
 // Decides whether a step must be kept from running where and when a run would come to it.
 import { entersShell, leavesShell, worksFromAnyHost } from './hosts.ts';
 import type { Line } from './lines.ts';
+import { type Block, type Converted, type ImportNote, unknownRisk } from './page.ts';
 
 export interface Restraint {
   /** The attribute of the step. */
@@ -30,8 +31,9 @@ export function restrainHidden({ isAlternative, enclosure }: Line): Restraint | 
 /** Matches a command that says where later ones act, such as `cd`, an assignment or `kubectl config use-context`. */
 const setsPlace = /(?:^|[;&])\s*(?:(?:cd|pushd|export|source|\.|oc project) |\w+=)|-context /m;
 
-export function restrainTemplate(code: string, template: string): Restraint {
-  const word = setsPlace.test(code) ? 'by=hand' : 'skip="has an unfilled template"';
+/** `isNeeded`: a later change may depend on this step, as it does on a backup. */
+export function restrainTemplate(code: string, template: string, isNeeded: boolean): Restraint {
+  const word = isNeeded || setsPlace.test(code) ? 'by=hand' : 'skip="has an unfilled template"';
   return {
     word,
     note: `\`${template}\` is an unfilled template, so this step does not run: make it a parameter, and remove \`${nameOf(word)}\``,
@@ -56,6 +58,14 @@ export function restrainRemote(
     word,
     note: `this may be meant for another host: put \`ssh HOST\` before it if it is, and remove \`${nameOf(word)}\``,
   };
+}
+
+/** For commands that the import does not understand. A run must not reach a change below them without them. */
+export function leaveToPerson({ fence, content, line }: Block, notes: ImportNote[]): Converted {
+  const message =
+    'this block was not understood, and a change follows it, so it is a step by hand: write it as plain commands, or make it `text` if it is output';
+  notes.push({ line, message, isSuggestion: true, unrun: 'step' });
+  return { lines: [`${fence}text by=hand ${unknownRisk}`, ...content, fence], steps: 1 };
 }
 
 function nameOf(word: string): string {

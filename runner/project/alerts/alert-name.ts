@@ -18,6 +18,8 @@ export function guessAlert(name: string, text: string): string | undefined {
     ([, word = '']) => word,
   );
   const words = [...headings.filter((word) => nameKey(word) === nameKey(name)), name];
-  const form = /^#+ Meaning\s*$/m.test(text) ? /^\w*[A-Z]\w+$/ : /^\w+[A-Z][a-z]\w*$/;
+  // A wiki writes the spaces of a title as underscores, as in `Rotate_the_Mail_Logs`.
+  const camelCase = /^[A-Za-z\d]+[A-Z][a-z][A-Za-z\d]*$/;
+  const form = /^#+ Meaning\s*$/m.test(text) ? /^\w*[A-Z]\w+$/ : camelCase;
   return words.find((word) => form.test(word));
 }

@@ -1,7 +1,8 @@
 // Recognises SQL that is safe to run unattended: it changes nothing, and reads no credential of the server.
 // Whatever is not listed here is in doubt, and so is not safe.
-import { listCalls } from '../../sql/effects.ts';
-import { listEntries } from '../../sql/parser.ts';
+import type { Node } from 'libpg-query';
+import { listCalls, listRelations } from '../../sql/effects.ts';
+import { findNodes, listEntries } from '../../sql/parser.ts';
 import { type PsqlCommand, readSqlScript, type SqlStatement } from '../../sql/script.ts';
 
 const plainFunctions =
@@ -13,7 +14,10 @@ export const harmlessFunction = new RegExp(`^(?:${plainFunctions}|${serverFuncti
 /** These parts of a query write, lock rows or may never end. */
 const doubtful = /^(?:intoClause|lockingClause|recursive|(?:Insert|Update|Delete|Merge)Stmt)$/;
 /** These views and settings may hold a credential. */
-const secret = /secret|passw|shadow|token|authid|conninfo|user_mapping|pg_subscription\b|hba/i;
+const secret =
+  /secret|passw|shadow|token|authid|conninfo|user_mapping|pg_subscription\b|hba|file_settings|role_setting/i;
+/** The commands of psql that list objects without their options. `\deu+`, `\dRs+` and `\drds` print passwords. */
+const plainCommand = /^(?:x|l|d(?:[abDfgnpTux]|[Eimstv]+|P[itn]*|Rp)?S?)\+?$/;
 
 export function isPlainQuery(code: string): boolean {
   const { parts, uncommented, unclosed } = readSqlScript(code);
@@ -21,12 +25,30 @@ export function isPlainQuery(code: string): boolean {
 }
 
 function isPlain(part: SqlStatement | PsqlCommand): boolean {
-  if (part.kind === 'command')
-    return /^(?:x|l|d[a-zA-Z]*)\+?$/.test(part.name) && !part.args.includes('`');
+  if (part.kind === 'command') return plainCommand.test(part.name) && !part.args.includes('`');
   const { node } = part;
   if (node === undefined || !('SelectStmt' in node || 'VariableShowStmt' in node)) return false;
   return (
+    !mayShowAnySetting(node) &&
     !listEntries(node).some(([key]) => doubtful.test(key)) &&
     listCalls(node).every((name) => harmlessFunction.test(name))
   );
+}
+
+/** Among the settings are `primary_conninfo`, and those of applications, which have a dot and may be keys. */
+function mayShowAnySetting(node: Node): boolean {
+  if ('VariableShowStmt' in node) return /^all$|\./.test(node.VariableShowStmt.name ?? '');
+  const relations = listRelations(node);
+  if (!relations.some(({ relname }) => relname === 'pg_settings')) return false;
+  const filter = 'SelectStmt' in node ? node.SelectStmt.whereClause : undefined;
+  return relations.length > 1 || filter === undefined || !listsNames(filter);
+}
+
+/** Whether the condition is `name = '…'` or `name IN ('…', '…')`. */
+function listsNames(condition: Node): boolean {
+  if (!('A_Expr' in condition)) return false;
+  const { kind, name, lexpr, rexpr } = condition.A_Expr;
+  const read = (tree: unknown) => findNodes(tree, 'String').at(-1)?.sval;
+  const isEquality = (kind === 'AEXPR_OP' || kind === 'AEXPR_IN') && read(name) === '=';
+  return isEquality && read(lexpr) === 'name' && findNodes(rexpr, 'ColumnRef').length === 0;
 }

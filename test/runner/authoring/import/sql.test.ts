@@ -14,6 +14,10 @@ test.for([
   ["SELECT count(*), pg_size_pretty(sum(n)) FROM t WHERE a IN ('delete')", 'read-only'],
   ['SHOW max_connections;', 'read-only'],
   ['SELECT pg_terminate_backend(pid) FROM pg_stat_activity;', 'unknown'],
+  ["SELECT setting FROM pg_settings WHERE name IN ('work_mem', 'port');", 'read-only'],
+  ["SELECT name, setting FROM pg_settings WHERE source <> 'default';", 'unknown'],
+  ['SHOW ALL;', 'unknown'],
+  ['SHOW app.jwt_signing;', 'unknown'],
   ['SELECT clean_up();', 'unknown'],
   ['SELECT shop.count();', 'unknown'],
   ['SELECT * INTO copy FROM t;', 'unknown'],
@@ -48,4 +52,18 @@ test('a quoted placeholder becomes a value, and any other keeps the step from ru
 
 test('output in an SQL block is no step', () => {
   expect(importSteps('sql', ' a | b\n---+---\n 1 | 2\n(1 row)')).toEqual([]);
+});
+
+test.for([
+  ['\\dt+', 'read-only'],
+  ['\\du', 'read-only'],
+  ['\\deu+', 'unknown'],
+  ['\\dRs+', 'unknown'],
+  ['\\drds', 'unknown'],
+] as const)('the command %s of psql is %s', ([command, risk]) => {
+  expect(importSteps('sql', command)).toMatchObject([{ risk }]);
+});
+
+test("a command of PgBouncer's console is no SQL step, which would begin a transaction", () => {
+  expect(importSteps('sql', 'SHOW POOLS;')).toEqual([]);
 });

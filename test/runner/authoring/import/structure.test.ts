@@ -209,3 +209,34 @@ test('the page of an alert runs the commands that name their target', () => {
   const source = commands.map((command) => block(command)).join('');
   expect(importPage(source, alert).commands).toEqual(commands);
 });
+
+const backup = 'kubectl get configmap queue -o yaml > queue.yaml';
+const removal = 'kubectl delete configmap queue';
+
+test('a sentence behind `#` is a comment, and no prompt of root', () => {
+  const saving = `# Keep a copy first.\n${backup}`;
+  const { commands } = importPage(block(saving, 'console') + block(removal, 'console'));
+  expect(commands).toEqual([saving, removal]);
+});
+
+test.for([
+  block(`# keep a copy\n${backup}`, 'console'),
+  block(`# ${backup}`),
+  block(`${backup} \\`),
+  block('kubectl get configmap {{ queue }} -o yaml > queue.yaml'),
+  block('PAUSE shop;', 'sql'),
+  `${block(look)}Then save it.${block(backup, 'console')}`,
+])('%j cannot run, so a person does it before the change below it', (source) => {
+  const { steps } = importPage(`${source}Then remove it.${block(removal)}`);
+  expect(steps.slice(-2)).toMatchObject([{ isByHand: true }, { code: removal }]);
+});
+
+test('output in a block for a shell is no step, even above a change', () => {
+  const { steps } = importPage(block('NAME   READY\nweb-0  1/1') + block(removal));
+  expect(steps).toMatchObject([{ code: removal }]);
+});
+
+test('a title with underscores is not the name of an alert', () => {
+  const source = `# Rotate the Mail Logs${block('logrotate --force mail.conf')}`;
+  expect(importPage(source, 'Rotate_the_Mail_Logs').text).toBe(importPage(source, 'rotate').text);
+});
