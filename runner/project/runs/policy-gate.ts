@@ -2,6 +2,7 @@
 
 import { classOf } from '../../model/step-class.ts';
 import { usedNames } from '../../model/used-names.ts';
+import { hasLastingChange } from '../../plan/walk/changes.ts';
 import type { Program } from '../../plan/walk/program.ts';
 import { listStepsAhead } from '../../plan/walk/steps-ahead.ts';
 import { safeLine, safeLines } from '../../results/report/safe-lines.ts';
@@ -28,8 +29,7 @@ export function policyGate(target: ResolvedTarget, consent: Consent, io: Io): St
     }));
     const open = steps.filter(({ decision }) => decision === 'confirm');
     if (open[0] === undefined || consent.confirm !== undefined) return undefined;
-    if (!canAsk(io))
-      return `Pass \`--confirm ${target.name}\` to run ${describeStep(open[0].step, step)}`;
+    if (!canAsk(io)) return describeUnasked(describeStep(open[0].step, step), visit, target);
     const direct = open.filter(({ isNested }) => !isNested);
     const call = JSON.stringify([walk.state.stack.at(-1)?.since, visit.undoes?.change.at]);
     const texts = await showSteps(
@@ -48,6 +48,13 @@ export function policyGate(target: ResolvedTarget, consent: Consent, io: Io): St
     for (const text of texts) agreed.set(walk.program, known.add(call + text));
     return undefined;
   };
+}
+
+/** A new run would come to the changes of this one again, so it is only advised before the first. */
+function describeUnasked(what: string, { walk }: GateVisit, { name }: ResolvedTarget): string {
+  return hasLastingChange(walk.program, walk.state)
+    ? `Nobody can confirm ${what}, so a person continues this run with \`runbook guide --resume\``
+    : `Pass \`--confirm ${name}\` to run ${what}`;
 }
 
 /** An answer covers a later step only while its values are those that were shown. */
