@@ -44,7 +44,7 @@ export async function conclude(
   const last = failure ? replaceResult(timed, failure, await judge(failure)) : timed;
   const final = failure ? await settle(last) : settled;
   const { execution, hasPassed, goesOn } = summarize(last, {
-    verdict: explain(step, final.verdict, state),
+    verdict: explain(step, { ...last, verdict: final.verdict }, state),
   });
   // The samples below were written for a system that has this change.
   return { execution, hasPassed, goesOn: goesOn && hasPassed };
@@ -77,13 +77,26 @@ function replaceResult(
   return { observation, verdict, attempts: [attempt], durationMs };
 }
 
-function explain(step: Step, verdict: Verdict, state: 'rolled-back' | 'unknown'): Verdict {
+/** Matches the tag with which the server reports the end of a transaction. */
+const endTag = /^(?:COMMIT|ROLLBACK|PREPARE TRANSACTION)$/m;
+
+function explain(
+  step: Step,
+  { verdict, observation }: Tried,
+  state: 'rolled-back' | 'unknown',
+): Verdict {
   if (state === 'unknown')
     return addNote(verdict, 'The COMMIT had been sent, so the change may have taken effect');
   if (!isErasedByRollback(step)) {
     const effect = `\`${step.sql?.outsideEffect}\` may have acted outside the transaction`;
     return addNote(verdict, `Rolled back, but ${effect}`);
   }
+  // psql may have read another file than the runner has checked.
+  if (step.sql?.included && endTag.test(Buffer.from(observation.stdout).toString()))
+    return addNote(
+      verdict,
+      'A file has ended the transaction, so the change may have taken effect',
+    );
   const noted = addNote(verdict, 'Rolled back, so the step has changed nothing');
   return { ...noted, isRolledBack: true };
 }

@@ -98,6 +98,29 @@ describe('after a change whose verification has failed', () => {
     expect((await call('end_run', { run: data['run'] })).text).toContain('--close');
   });
 
+  test('a rollback whose step was skipped, or that has acted elsewhere, frees nothing', async () => {
+    const { alice, heal } = await checkOutTwice(change + verify + rollback);
+    await alice.runbook(run, { AWS_PROFILE: 'one' });
+    heal();
+    await alice.runbook(`${run} --rollback`, { AWS_PROFILE: 'two' });
+    const answers = ['s', 'not now'];
+    const words = ['guide', 'a.md', '--target', 'here', '--resume', '--rollback'];
+    await inFolder(alice.folder, words, () => answers.shift());
+    const again = await alice.runbook(run, { AWS_PROFILE: 'one' });
+    expect(again).toMatchObject({ exitCode: 4, effects: ['change', 'back'] });
+  });
+
+  test('a rollback takes the values of that run, and not of a later one that was stopped', async () => {
+    const saved = fence('bash name=count risk=read-only', '{ cat effects || true; } | wc -l');
+    const back = fence('bash name=back risk=mutating', 'echo "back to $OLD" >>effects');
+    const body = `${saved}${fence('text expect', '<OLD integer>')}${change}${verify}## Rollback\n\n${back}`;
+    const { alice } = await checkOutTwice(body);
+    await alice.runbook(run);
+    expect((await alice.runbook(run)).exitCode).toBe(4);
+    await guide(alice.folder, 'a.md --target here --resume --rollback');
+    expect(alice.effects()).toEqual(['change', 'back to 0']);
+  });
+
   test('a rollback by a colleague frees the page for both', async () => {
     const { alice, bob, heal } = await checkOutTwice(change + verify + rollback);
     await alice.runbook(run);

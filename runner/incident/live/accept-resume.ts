@@ -35,8 +35,11 @@ export async function acceptDifferences(
 
 /** An undo acts on what its change acted on, so other values would only mislead. */
 export function refuseOtherValues(found: Found, { parameters }: Plan): void {
-  const { path, entries } = found;
-  const [name] = listOtherValues(found, parameters);
+  const { path, entries, shell } = found;
+  // A step or an answer may have replaced a parameter, and the plan then has that value from the journal.
+  const name = listOtherValues(found, parameters).find(
+    (each) => parameters[each] !== shell.variables[each],
+  );
   if (name === undefined) return;
   const had = entries.find((entry) => entry.kind === 'value' && entry.name === name);
   const before = had?.kind === 'value' ? had.value : undefined;

@@ -1,7 +1,7 @@
 // Works out from an incident's log where it stands. Only the log is stored, so a state never contradicts it.
 import { describeWhen } from '../../model/decision.ts';
 import type { Step } from '../../model/runbook.ts';
-import { isChange } from '../../model/step-class.ts';
+import { classOf, isChange } from '../../model/step-class.ts';
 import { namesNeededBy } from '../../model/step-variables.ts';
 import { settleRow } from '../../plan/walk/futility.ts';
 import { listCaptures } from '../../plan/walk/program.ts';
@@ -34,6 +34,7 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
   visits: readonly LoggedVisit[] = [];
   /** These are all jumps in their order, without those after a result that was withdrawn. */
   jumps: readonly LoggedJump[] = [];
+  readonly tornDownAt = new Map<string, number>();
   /** An entry is missing here if the pages no longer have its step. */
   readonly byEntry = new Map<Entry, LoggedVisit>();
   /** This reader has typed these values, which are kept as `NAME=VALUE`. All other values are checked like labels. */
@@ -187,8 +188,17 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
   /** A run that has failed still takes its Teardown. Whoever goes on with its steps has to take that again. */
   #takeTeardown(entry: LoggedVisit['entry'], file: string, step: Step): void {
     const before = this.cursor;
-    if (before.position !== undefined) return;
-    this.#addVisit({ entry, file, step, before, variables: before.variables, isOutOfOrder: false });
+    if (before.position === undefined)
+      this.#addVisit({
+        entry,
+        file,
+        step,
+        before,
+        variables: before.variables,
+        isOutOfOrder: false,
+      });
+    else if (entry.kind === 'copy' && classOf(step) !== 'read-only')
+      this.tornDownAt.set(file, this.visits.length);
   }
 
   /** Returns how the step at this cursor has ended, if it was tried and the walk has not left it. */

@@ -50,7 +50,8 @@ function readState(visit: LoggedVisit, step: Step, before: StepState): StepState
     case 'fail':
       return 'failed';
     case 'unjudged':
-      return before === 'failed' ? 'failed' : 'open';
+      // A step that a runner could not judge was interrupted or could not start, so there is no output to accept.
+      return before === 'failed' || entry.source === 'runner' ? 'failed' : 'open';
     case 'skip':
       return readStateAfterLeaving(entry, before);
   }

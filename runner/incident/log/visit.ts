@@ -34,6 +34,8 @@ export interface History {
   readonly library: PageLibrary;
   readonly visits: readonly LoggedVisit[];
   readonly jumps: readonly LoggedJump[];
+  /** By page, how many visits came before a runner has last begun a change of its Teardown, with steps still to do. */
+  readonly tornDownAt: ReadonlyMap<string, number>;
 }
 
 /** Returns whether a visit is a result that has passed. */

@@ -219,6 +219,17 @@ describe('an SQL change', needsPostgresql, () => {
     const include = (risk: string) =>
       block(`sql name=load risk=${risk}`, 'SELECT 1;', '\\i sql/a.sql');
 
+    test('stays in effect if psql has read a newer file, which commits', async () => {
+      const write = `echo "UPDATE orders SET state = 'paid'; COMMIT;" >sql/a.sql`;
+      const body =
+        block('bash name=write risk=mutating', write) + include('mutating') + oneRow + undo;
+      const { runbook } = await open(body, { files: { 'sql/a.sql': 'SELECT 1;' } });
+      const { output } = await runbook('run --target here');
+      expect(await listStates()).toBe('paid paid');
+      expect(output).not.toMatch(rolledBack);
+      expect(output).toContain('`load` (begun, but did not succeed)');
+    });
+
     test('is refused by a policy for what a file of that file does, also after an edit of it', async () => {
       const files = { 'sql/a.sql': '\\ir b.sql', 'sql/b.sql': "UPDATE orders SET state = 'paid'" };
       const { folder, runbook } = await open(include('mutating'), { files });

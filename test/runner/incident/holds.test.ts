@@ -216,6 +216,10 @@ describe('in the log of a runner', () => {
     expect(readHolds(failure, { outcome: 'skip' })).toEqual([]);
   });
 
+  test('a step that was interrupted has not passed, so it holds every change', () => {
+    expect(readHolds({ outcome: 'unjudged' })).toEqual(['plan failed']);
+  });
+
   test('a background step that fails after it has passed holds the changes below it', () => {
     expect(readHolds({ outcome: 'pass' }, { outcome: 'fail', isNote: true })).toEqual([
       'plan failed',

@@ -222,7 +222,14 @@ function newestOpen({ file }: Runbook, wanted: Wanted, home: JournalHome): Store
     const { isComplete } = readProgress(splitUndoRuns(journal).forward);
     return rollback ? isRollback && !isComplete : isRollback || !isComplete;
   });
-  const found = chooseJournal(open, wanted);
+  // A later run that was stopped before its first change has seen the new state, and has nothing to take back.
+  const changed = open.filter(
+    (journal) =>
+      isSameTarget(journal.start.target, wanted.place) &&
+      listOtherValues(journal, wanted.values).length === 0 &&
+      (journal.start.rollback || listStepEntries(journal).some(({ change }) => change)),
+  );
+  const found = (isRollback && changed[0]) || chooseJournal(open, wanted);
   refuseUnreadable(file, home, found);
   if (found !== undefined) return found;
   throw new UserError(

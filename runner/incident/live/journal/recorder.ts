@@ -61,7 +61,7 @@ export class JournalRecorder implements Recorder {
     const environment = briefer.environmentOf(step);
     const subject = makesChange(turn) ? await readSubject(turn, variables) : undefined;
     const before = await this.#describeChange(turn, 'before', subject);
-    if (subject || turn.undoes) await memory.markChange(turn, subject);
+    if (subject || turn.undoes) await memory.markChange(turn, subject, place);
     this.#write(turn, { kind: 'copy', ...this.#place(turn), ...before, place, approval });
     this.#ran.set(stepKey(turn.phase.file, step), turn);
     const ran = await execute();
@@ -86,7 +86,8 @@ export class JournalRecorder implements Recorder {
   /** The run goes on although the step has not run, or has not passed. */
   pass(visit: StepVisit, { reason, row, request, captured = {} }: Passing): void {
     const { variables, isLed } = this.#parts;
-    const chosen = visit.step.decision?.rows[row ?? -1];
+    const { decision, skipReason, isForLater } = visit.step;
+    const chosen = decision?.rows[row ?? -1];
     this.#write(visit, {
       kind: 'result',
       ...this.#place(visit),
@@ -94,7 +95,7 @@ export class JournalRecorder implements Recorder {
       reason: variables.masker.mask(reason),
       row: chosen && describeWhen(chosen),
       request,
-      isUnsettled: (row ?? request) === undefined || undefined,
+      isUnsettled: (row ?? request ?? skipReason) === undefined && !isForLater ? true : undefined,
       captured: this.#show(captured),
       offersUndo: isLed || undefined,
     });

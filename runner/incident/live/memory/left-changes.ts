@@ -2,6 +2,7 @@
 // say the same things in the same form, so both go through these rules. Pure.
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
+import type { Place } from '../../../model/place.ts';
 import type { Values } from '../../../plan/walk/state.ts';
 
 const text = z.string().check(z.maxLength(500));
@@ -18,6 +19,8 @@ const leftChangeSchema = z.object({
   code: z.optional(text),
   /** By name, hashes of the parameters and elements that say what it has acted on. */
   values: z.record(text, text),
+  /** A hash of its place, if that is known. */
+  place: z.optional(text),
 });
 
 export const leftRunSchema = z.object({
@@ -54,8 +57,11 @@ export interface OpenChange extends Pick<LeftChange, 'page' | 'step' | 'code'> {
 /** What a run has done that has ended well. */
 export interface Accomplished {
   readonly page: string;
+  /** It has taken the section Rollback, and nobody has skipped a step of that. */
   readonly isRollback: boolean;
   readonly parameters: Values;
+  /** Where its steps have acted. */
+  readonly places: readonly Place[];
   readonly changes: readonly OpenChange[];
 }
 
@@ -68,6 +74,10 @@ export function hashValues(run: string, values: Values): Values {
   return Object.fromEntries(
     Object.entries(values).map(([name, value]) => [name, digest(`${run} ${name}=${value}`, 4)]),
   );
+}
+
+export function hashPlace(run: string, place: Place): string {
+  return digest(`${run} ${JSON.stringify(Object.entries(place).toSorted())}`, 4);
 }
 
 function digest(source: string, length: number): string {
@@ -87,9 +97,11 @@ function hasSameValues(run: string, left: LeftChange, values: Values): boolean {
   );
 }
 
-/** Returns the changes that a later run has dealt with: it has made them again and ended well, or has rolled them back. */
+/** Returns the changes that a later run has dealt with in their place: it has made them again and ended well, or has rolled them back. */
 export function listSettled(earlier: LeftRun, later: Accomplished): readonly LeftChange[] {
-  const { run, page, changes } = earlier;
+  const { run, page } = earlier;
+  const places = later.places.map((place) => hashPlace(run, place));
+  const changes = earlier.changes.filter(({ place }) => !place || places.includes(place));
   return changes.filter(
     (left) =>
       later.changes.some((change) => isSameChange(run, left, change)) ||

@@ -1,16 +1,19 @@
 // Reads from a journal what its run has left, or what it has accomplished.
 import { createHash } from 'node:crypto';
 import { hasMask } from '../../../mask/secrets.ts';
+import type { Place } from '../../../model/place.ts';
 import type { Values } from '../../../plan/walk/state.ts';
 import type { Start } from '../../log/entries.ts';
 import { type Journal, readFirstValues } from '../../log/journal.ts';
+import { nameOf } from '../../screens/step-place.ts';
 import { listChangesInEffect, splitUndoRuns } from '../journal/changes.ts';
 import { readProgress } from '../journal/progress.ts';
-import type { StepEntry } from '../journal/step-entries.ts';
+import { listStepEntries, type StepEntry } from '../journal/step-entries.ts';
 import { readStepStatuses } from '../journal/step-history.ts';
 import {
   type Accomplished,
   hashCode,
+  hashPlace,
   hashValues,
   type LeftChange,
   type LeftRun,
@@ -47,20 +50,38 @@ export function readLeftRun(journal: Journal, locate: Locate): LeftRun {
   const since = { start, entries: entries.slice(closedAt + 1) };
   const changes = listChangesInEffect(since)
     .filter(({ change }) => !change?.subject?.isRepeatable)
-    .map((entry) => hideValues(run, entry.change?.at ?? 0, readChange(entry, journal, locate)));
+    .map((entry) =>
+      hideValues(run, entry.change?.at ?? 0, readChange(entry, journal, locate), entry.place),
+    );
   const { who, host } = readProgress(journal).witness;
   const isRollback = start.rollback === true;
   return { run, who, host, at: start.at, page: locate(start.file), isRollback, changes };
 }
 
-export function hideValues(run: string, at: number, change: OpenChange): LeftChange {
-  return { ...change, at, values: hashValues(run, change.values) };
+export function hideValues(
+  run: string,
+  at: number,
+  change: OpenChange,
+  place: Place | undefined,
+): LeftChange {
+  return {
+    ...change,
+    at,
+    values: hashValues(run, change.values),
+    place: place && hashPlace(run, place),
+  };
 }
 
 export function readAccomplished(journal: Journal, locate: Locate): Accomplished {
+  const entries = listStepEntries(journal);
+  const last = [...new Map(entries.map((entry) => [nameOf(entry), entry])).values()];
+  const isWhole = last.every((entry) => entry.kind !== 'result' || !entry.isUnsettled);
   return {
     page: locate(journal.start.file),
-    isRollback: journal.start.rollback === true,
+    isRollback: journal.start.rollback === true && isWhole,
+    places: entries.flatMap(
+      ({ kind, change, place }) => ((kind === 'copy' || change) && place) || [],
+    ),
     parameters: omitMasked(readFirstValues(journal)),
     changes: listChangesInEffect(journal).map((entry) => readChange(entry, journal, locate)),
   };

@@ -2,6 +2,7 @@
 import { basename, dirname } from 'node:path';
 import { isHostTrouble, isUserError } from '../../../errors.ts';
 import type { Leftover } from '../../../model/leftover.ts';
+import type { Place } from '../../../model/place.ts';
 import type { StoredJournal } from '../journal/file.ts';
 import { listJournalFolders } from '../journal/home.ts';
 import { refuseUnreadable } from '../journal/list.ts';
@@ -129,13 +130,17 @@ export class RunMemory {
   }
 
   /** Marks the change before it begins, so that the mark also outlives a kill. An undo has no subject. */
-  async markChange(visit: ChangeVisit, subject: Subject | undefined): Promise<void> {
+  async markChange(
+    visit: ChangeVisit,
+    subject: Subject | undefined,
+    place: Place | undefined,
+  ): Promise<void> {
     this.blocking = undefined;
     const own = this.#readOwn();
     const { clock } = visit.walk.state;
     const added =
       subject && !subject.isRepeatable
-        ? [hideValues(this.#run, clock, this.#describe(visit, subject))]
+        ? [hideValues(this.#run, clock, this.#describe(visit, subject), place)]
         : [];
     const others = own.changes.filter(({ at }) => at !== clock || added.length === 0);
     await this.#mark({ ...own, changes: [...others, ...added] });

@@ -28,7 +28,11 @@ export function listHolds(
   if (page === undefined || !steps.some(isChange)) return [];
   if (!listSteps(page, 'setup', 'body').some(({ id }) => id === step.id)) return [];
   const way = new Way(history, { file, step }, cursor);
-  const failures = [...listFailuresOfCallers(history, file, cursor), ...way.listFailures()];
+  const failures = [
+    ...listFailuresOfCallers(history, file, cursor),
+    ...listTornDown(history, { file, step }),
+    ...way.listFailures(),
+  ];
   const gaps = steps.some((each) => classOf(each) === 'destructive') ? way.listGaps() : [];
   const others = gaps.filter((gap) => !failures.some((failure) => failure.step === gap.step));
   return [...failures, ...others].filter(
@@ -81,6 +85,19 @@ function listFailuresOfCallers(
   return [...callers].flatMap(([caller, step]) =>
     listFailuresBefore(history, { file: caller, step }, cursor),
   );
+}
+
+/** A run that stops early takes its Teardown. When it is resumed, the changes of its Setup are no longer there. */
+function listTornDown(history: History, { file, step: goal }: PlacedStep): readonly Hold[] {
+  const at = history.tornDownAt.get(file);
+  if (at === undefined) return [];
+  const setup = listSteps(history.library.getPage(file), 'setup');
+  const index = setup.findIndex(({ id }) => id === goal.id);
+  return (index < 0 ? setup : setup.slice(0, index)).filter(isChange).flatMap((step) => {
+    const standing = readStanding(history, { file, step }, {});
+    if (standing.state !== 'passed' || standing.at >= at) return [];
+    return { file, step, elements: {}, reason: 'missing', isTornDown: true, at: at - 1 } as const;
+  });
 }
 
 /** An override is for one step, in one turn, with the values of that moment, and against what was known then. */

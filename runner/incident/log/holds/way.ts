@@ -27,6 +27,8 @@ export interface Hold extends PlacedStep {
   readonly elements: Values;
   /** With `other-values`, these are the values that it had, and that have changed since. */
   readonly values?: Values;
+  /** With `missing`, it is a step of Setup that had passed before Teardown ran. */
+  readonly isTornDown?: true;
   /** This is the index of its last result among the visits, or -1. */
   readonly at: number;
 }

@@ -35,6 +35,31 @@ test('a change with a fallback needs no value that only another path sets', asyn
   expect(effects()).toEqual(['none', 'none']);
 });
 
+test('a run can be undone after one of its steps has replaced a parameter', async () => {
+  const { folder, runbook, effects } = await livePage(
+    check('find', 'acme', '<TENANT word>') +
+      effect('flush') +
+      fence('bash undo', 'echo "undo $TENANT" >>effects'),
+    '  parameters:\n    TENANT: { description: A tenant., default: all }\n',
+  );
+  await runbook('run a.md --target here');
+  await guide(folder, ['y'], 'a.md', '--target', 'here', '--undo');
+  expect(effects()).toEqual(['flush', 'undo acme']);
+});
+
+test('a resumed run does not rely on a Setup that Teardown has taken down', async () => {
+  const look = fence('bash name=look risk=read-only', 'test -e fine');
+  const { folder, runbook, effects } = await livePage(
+    `## Setup\n\n${effect('pause')}## Steps\n\n${look}${effect('move')}## Teardown\n\n${effect('unpause')}`,
+  );
+  await runbook('run a.md --target here');
+  writeFileSync(join(folder, 'fine'), '');
+  const resume = ['a.md', '--target', 'here', '--resume'];
+  expect(await guide(folder, ['', 'y'], ...resume)).toContain('Teardown has run since');
+  await guide(folder, ['y', '', 'y', 'y'], ...resume, '--from', 'pause');
+  expect(effects()).toEqual(['pause', 'unpause', 'pause', 'move', 'unpause']);
+});
+
 test('`--param` answers a question in a loop only if the loop has one element', async () => {
   const { runbook } = await livePage(
     `### Replace each disk\n\n<!-- each=HOST -->\n\n${fence('text name=slot by=hand', 'Which slot of $HOST is red?')}` +
