@@ -54,7 +54,8 @@ test.for([
     const { runbook } = parseRunbook({ path: 'page.md', text: renamedPage });
     const pages = openLibrary(runbook, undefined);
     const wanted = { named: 'journal.jsonl', isRollback, place: 'here', values: {}, pages };
-    expect(findJournal(runbook, wanted, folder).shell.variables).toEqual({ HOST: 'a' });
+    const home = { cwd: folder, root: folder };
+    expect(findJournal(runbook, wanted, home).shell.variables).toEqual({ HOST: 'a' });
   },
 );
 

@@ -79,9 +79,10 @@ export function readAccomplished(journal: Journal, locate: Locate): Accomplished
   return {
     page: locate(journal.start.file),
     isRollback: journal.start.rollback === true && isWhole,
-    places: entries.flatMap(
-      ({ kind, change, place }) => ((kind === 'copy' || change) && place) || [],
-    ),
+    places: entries
+      .filter(({ kind, change }) => kind === 'copy' || change !== undefined)
+      .map(({ place }) => place)
+      .filter((place) => place !== undefined),
     parameters: omitMasked(readFirstValues(journal)),
     changes: listChangesInEffect(journal).map((entry) => readChange(entry, journal, locate)),
   };

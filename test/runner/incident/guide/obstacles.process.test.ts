@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { check, effect, fence, livePage } from '../../cli/live-page.ts';
 import { inFolder } from '../../consent/person.ts';
+import { table } from '../../plan/walk/walk-pages.ts';
 import { approve, connect } from '../../servers/mcp/assistant.ts';
 import { journalPath } from './guide-page.ts';
 
@@ -37,7 +38,8 @@ test('a change with a fallback needs no value that only another path sets', asyn
 
 test('a run can be undone after one of its steps has replaced a parameter', async () => {
   const { folder, runbook, effects } = await livePage(
-    check('find', 'acme', '<TENANT word>') +
+    fence('bash name=find risk=read-only', 'echo only acme') +
+      table('`only <TENANT word>` | Continue', '`all` | Continue') +
       effect('flush') +
       fence('bash undo', 'echo "undo $TENANT" >>effects'),
     '  parameters:\n    TENANT: { description: A tenant., default: all }\n',
