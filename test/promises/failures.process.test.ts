@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { createSeededRandom, randomInteger } from '../../cluster/io/random.ts';
 import { reporters } from '../../runner/results/report/reporters.ts';
-import { readIfThere, runCli } from '../runner/cli/run-cli.ts';
+import { readIfThere, spawnCli } from '../runner/cli/run-cli.ts';
 import { firstSeed } from '../support/seeds.ts';
 import {
   drawCommands,
@@ -29,7 +29,7 @@ const withFailing = (entries) =>
   }));
 
 test('every command has a way here', async () => {
-  const { stdout } = await runCli('/', ['--help']);
+  const { stdout } = await spawnCli('/', ['--help']);
   const known = [...Object.keys({ ...ways, ...scenarioWays }), ...otherCommands];
   expect(new Set(stdout.match(/(?<=^ {2})[a-z][a-z-]*/gm))).toEqual(
     new Set(known.map((name) => name.split(' ')[0])),
@@ -43,7 +43,7 @@ test('whichever command fails, the run fails and nothing after it runs', async (
     writePage(troubles['a command fails'], folder),
   ]);
   const folder = await openProject(Object.fromEntries(pages));
-  const { runbooks } = JSON.parse((await runCli(folder, ['run', 'docs', '--json'])).stdout);
+  const { runbooks } = JSON.parse((await spawnCli(folder, ['run', 'docs', '--json'])).stdout);
   const results = notes.map(({ readCalls }, failing) => ({
     outcome: runbooks.find(({ file }) => file === `docs/${failing}.md`).outcome,
     calls: readCalls(),
@@ -74,7 +74,7 @@ describe.each(Object.entries(troubles))('if %s', (trouble, firstStep) => {
   test('every reporter shows why', async () => {
     const { folder } = await open(1);
     const files = Object.keys(reporters).flatMap((name) => ['--reporter', `${name}:${name}.txt`]);
-    await runCli(folder, ['run', 'docs', ...files]);
+    await spawnCli(folder, ['run', 'docs', ...files]);
     for (const name of Object.keys(reporters))
       expect.soft(readIfThere(`${folder}/${name}.txt`), name).toContain(evidence);
   });

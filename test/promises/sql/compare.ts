@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import * as fc from 'fast-check';
 import type { CheckDocument, RunReport } from '../../../runner/index.ts';
-import { page, runCli } from '../../runner/cli/run-cli.ts';
+import { page, spawnCli } from '../../runner/cli/run-cli.ts';
 import { block } from '../../support/judge-page.ts';
 import type { Postgresql } from '../../support/postgresql.ts';
 import { scratchFolder } from '../../support/scratch.ts';
@@ -100,13 +100,13 @@ async function runPages(trials: readonly Trial[], env: Readonly<Record<string, s
       trials.map((trial, index) => [files[index], forTable(writePage(trial), `ours${index}`)]),
     ),
   });
-  const checked = await runCli(folder, ['check', '--json', ...files]);
+  const checked = await spawnCli(folder, ['check', '--json', ...files]);
   const { diagnostics } = JSON.parse(checked.stdout) as CheckDocument;
   const refused = diagnostics
     .filter(({ severity }) => severity === 'error')
     .map(({ file }) => file);
   const accepted = files.filter((file) => !refused.includes(file));
-  await runCli(folder, ['run', '--report', 'report.json', ...accepted], env);
+  await spawnCli(folder, ['run', '--report', 'report.json', ...accepted], env);
   const { runbooks } = JSON.parse(readFileSync(join(folder, 'report.json'), 'utf8')) as RunReport;
   return {
     codes: files.map((name) =>
