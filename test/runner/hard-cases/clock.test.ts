@@ -13,7 +13,7 @@ test('no duration is measured by the clock on the wall', () => {
     'exercises/drill/run-drill.ts',
     'incident/live/journal/list.ts',
     'incident/live/journal/private-values.ts',
-    'servers/mcp/step-gate.ts',
+    'incident/live/approvals/approvals.ts',
     'servers/receive/drill.ts',
     // A message outlasts the process, and `Retry-After` may be a date.
     'servers/receive/outbox.ts',
