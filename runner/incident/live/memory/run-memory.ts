@@ -104,7 +104,10 @@ export class RunMemory {
     const closed = this.#earlier.closed.find(hasChange);
     if (closed && open.length === 0) this.#notes.add(describeClosure(closed));
     const parts = { request: this.#request, target: this.#target, visit };
-    this.blocking = describeLeftover(open, parts) ?? this.#findUnreadable(file, change);
+    const [left, unreadable] = [describeLeftover(open, parts), this.#findUnreadable(file, change)];
+    // The commands for a marked run need its journal, so a person must also learn that one cannot be read.
+    const both = left && unreadable && { ...left, reason: `${left.reason}. ${unreadable.reason}` };
+    this.blocking = both ?? left ?? unreadable;
     return this.blocking;
   }
 
