@@ -17,6 +17,7 @@ import {
 } from './remote-prelude.ts';
 import { type Attempt, describeStop, type Session, stateBytesMax } from './session.ts';
 import { emptyObservation } from './shell-session.ts';
+import { withLineShift } from './watch/failure-log.ts';
 
 /** Timeout for connection, login and start of the shell, in milliseconds. */
 const startLimitMs = 30_000;
@@ -277,8 +278,7 @@ export class RemoteSession implements Session {
     this.#inFlight = undefined;
     step.resolve({
       ending,
-      ...failures,
-      ...(this.#lineShift > 0 && { lineShift: this.#lineShift }),
+      ...withLineShift(failures, this.#lineShift),
       stdout: stdout.bytes,
       stderr: stderr.bytes,
       droppedStdoutBytes: stdout.dropped,

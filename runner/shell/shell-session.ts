@@ -10,6 +10,7 @@ import { quoteForBash } from './quote.ts';
 import { type Attempt, describeStop, stateBytesMax } from './session.ts';
 import { type ShellExit, type ShellOptions, ShellProcess } from './shell-process.ts';
 import { ShellStreams } from './shell-streams.ts';
+import { withLineShift } from './watch/failure-log.ts';
 
 /** Milliseconds. The shell itself starts quickly, but the prefix of a target may have to wait for it. */
 const startLimitMs = 30_000;
@@ -287,8 +288,7 @@ export class ShellSession {
     const stderr = this.#streams.takeError();
     step.resolve({
       ending,
-      ...this.#streams.takeFailures(),
-      ...(this.#lineShift > 0 && { lineShift: this.#lineShift }),
+      ...withLineShift(this.#streams.takeFailures(), this.#lineShift),
       stdout: stdout.bytes,
       stderr: stderr.bytes,
       droppedStdoutBytes: stdout.dropped,

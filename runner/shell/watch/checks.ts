@@ -69,7 +69,7 @@ __rb_report() { __rb_n "$1" "$2" "$(($3 + \${__rb_step_is[shift]}))"; }
 __rb_record() {
   [[ ! -e \${__rb_step_is[stop]} ]] || return 0
   # The step may end as soon as the file is there, and a later report would count against the next one.
-  if [[ \${__rb_step_is[job]} ]]; then __rb_report job "$2" "$3"; else __rb_report "$@"; fi
+  if [[ \${__rb_step_is[job]} ]]; then __rb_n job "$2" "$3"; else __rb_report "$@"; fi
   __rb_touch "\${__rb_step_is[stop]}"
   builtin echo "$2" >>"\${__rb_step_is[stop]}"
 }

@@ -8,6 +8,21 @@ export function countStep(mark: string): string {
 
 export type Failures = Pick<Observation, 'failed' | 'pipeCodes'>;
 
+/**
+ * Adds by how much the shell's count of lines is ahead of the page in this step. A job may come from a step with another
+ * shift, so its marker has the page's line, which is shifted here like the others.
+ */
+export function withLineShift(
+  failures: Failures | undefined,
+  lineShift: number,
+): Failures & Pick<Observation, 'lineShift'> {
+  if (lineShift === 0) return { ...failures };
+  const failed = failures?.failed?.map((each) =>
+    each.kind === 'job' ? { ...each, line: each.line + lineShift } : each,
+  );
+  return { ...failures, ...(failed !== undefined && { failed }), lineShift };
+}
+
 /** A loop may fail without end: only the first and the last ones are kept. */
 const keptMax = 40;
 
