@@ -2,7 +2,8 @@
 import { shortestKey } from './names.ts';
 import type { Span } from './spans.ts';
 
-const longWord = new RegExp(String.raw`[\w+/-]{${shortestKey},}={0,2}`, 'g');
+/** With `{n,}`, V8 keeps a place on its stack for each character, which a word of megabytes overflows. With `*` it does not. */
+const longWord = new RegExp(String.raw`[\w+/-]{${shortestKey}}[\w+/-]*={0,2}`, 'g');
 
 /** Matches the end of a text that calls the next word public, such as `SHA256:`, `ssh-rsa ` or `"cluster_id": "`. */
 const publicLead =
@@ -26,7 +27,9 @@ export function findRandomWords(text: string): readonly Span[] {
 /** Paths and names have parts that are words. Of those, only a part that is long enough by itself can be a key. */
 function looksRandom(word: string): boolean {
   const parts = word.split(/[/_-]/);
-  const isCompound = parts.some((part) => /^(?:[a-z]{3,}|[A-Z]{4,}|\d{4,})$/.test(part));
+  const isCompound = parts.some((part) =>
+    /^(?:[a-z]{2}[a-z]+|[A-Z]{3}[A-Z]+|\d{3}\d+)$/.test(part),
+  );
   const candidates = isCompound ? parts.filter(({ length }) => length >= shortestKey) : [word];
   return candidates.some((each) => /[a-z]/.test(each) && /[A-Z]/.test(each) && !readsAsWords(each));
 }
