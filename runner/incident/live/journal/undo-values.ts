@@ -1,6 +1,6 @@
 // Decides where each value of an undo is kept, and finds it there again. The masker only chooses the place: what the
 // journal may show is in the journal, a secret of the operator's is asked for again, and the rest is a private value.
-import { isHostTrouble } from '../../../errors.ts';
+import { HostTrouble, isHostTrouble } from '../../../errors.ts';
 import { decodeArray } from '../../../model/shell-array.ts';
 import type { Bindings, Values } from '../../../plan/walk/state.ts';
 import type { ReachedStep } from '../../../run/step-controller.ts';
@@ -21,6 +21,9 @@ export interface UndoValuePlaces {
   readonly env: Readonly<Record<string, string | undefined>>;
 }
 
+/** Each value is searched for secrets and written to disk twice for each change, which the operator waits for. */
+const valueMebibytesMax = 4;
+
 /** Before a change, this throws if a value cannot be saved. After it, the journal notes that the value is lost. */
 export async function saveUndoValues(
   turn: ReachedStep,
@@ -33,10 +36,11 @@ export async function saveUndoValues(
   // What a step has loaded from elsewhere may be a secret.
   const loaded = unnamed.filter((name) => !walk.program.written.has(name));
   const all = await read([...undoNames, ...unnamed]);
+  const oversized = listOversized(all, moment);
   const hidden = Object.entries(all)
-    .filter((pair): pair is [string, string] => pair[1] !== null)
+    .filter((pair): pair is [string, string] => pair[1] !== null && !oversized.includes(pair[0]))
     .filter(([name, value]) => loaded.includes(name) || !mayShow(name, value, variables));
-  const lost = new Set(loaded);
+  const lost = new Set([...loaded, ...oversized]);
   const saved: Record<string, string> = {};
   const given: Record<string, string> = {};
   for (const [name, value] of hidden.filter((pair) => isOfRun(pair, turn, places))) {
@@ -51,9 +55,10 @@ export async function saveUndoValues(
     }
   }
   const indirect = turn.listIndirect(step, undoNames);
+  const withheldNames = [...hidden.map(([name]) => name), ...oversized];
   return {
     at: walk.state.clock,
-    values: { ...all, ...Object.fromEntries(hidden.map(([name]) => [name, withheld])) },
+    values: { ...all, ...Object.fromEntries(withheldNames.map((name) => [name, withheld])) },
     lost: lost.size > 0 ? [...lost] : undefined,
     indirect: indirect.length > 0 ? indirect : undefined,
     saved: omitEmpty(saved),
@@ -63,6 +68,15 @@ export async function saveUndoValues(
 
 export function omitEmpty(values: Values): Values | undefined {
   return Object.keys(values).length > 0 ? values : undefined;
+}
+
+/** Before a change, this throws if there is one. */
+function listOversized(all: Bindings, moment: 'before' | 'after'): readonly string[] {
+  const bytesMax = valueMebibytesMax * 1024 ** 2;
+  const names = Object.keys(all).filter((name) => Buffer.byteLength(all[name] ?? '') > bytesMax);
+  if (moment === 'after' || names.length === 0) return names;
+  const reason = `it has more than ${valueMebibytesMax} MiB. Keep large data in a file`;
+  throw new HostTrouble(`Cannot save \`${names[0]}\` for an undo`, new RangeError(reason));
 }
 
 function mayShow(name: string, value: string, variables: Variables): boolean {

@@ -52,6 +52,14 @@ test('a change does not begin if its old value cannot be saved', async () => {
   expect([exitCode, read('conf')]).toEqual([3, old]);
 });
 
+test('a change does not begin if its old value is too large to be saved', async () => {
+  const look = fence('bash name=look risk=read-only', 'OLD=$(seq 700000)');
+  const { run, read } = await open(look + change('echo new >conf', 'echo "$OLD" >conf'));
+  const { stderr, exitCode } = await run();
+  expect(stderr).toContain('Cannot save `OLD` for an undo: it has more than 4 MiB');
+  expect([exitCode, read('conf')]).toEqual([3, old]);
+});
+
 test.for([
   ['cannot be saved', replace, (folder: string) => ({ XDG_STATE_HOME: join(folder, 'conf') })],
   ['is too large', replace.replace('cat conf', 'seq 2000000'), () => ({})],
