@@ -5,7 +5,7 @@ const newline = 0x0a;
 
 /**
  * Writes everything before a marker to `capture`, and calls `onMark` with the rest of the marker's line. A marker may
- * be split between chunks, so a possible beginning is buffered back until the next chunk. The marker's first byte must not
+ * be split between chunks, so a possible beginning is buffered until the next chunk. The marker's first byte must not
  * occur again in it.
  */
 export class MarkerScanner {
@@ -39,7 +39,7 @@ export class MarkerScanner {
     this.#keepAllButPartialMark(data);
   }
 
-  /** At the end of the stream, the bytes buffered back were normal output. */
+  /** At the end of the stream, the buffered bytes were normal output. */
   flush(): void {
     if (this.#buffered !== undefined) this.#capture.push(this.#buffered);
     this.#buffered = undefined;
