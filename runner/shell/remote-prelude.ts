@@ -45,8 +45,6 @@ export function agentScript({ nonce, runId, graceMs, isLive = false }: RemoteNam
   const isolated = '28>&- 29>&-';
   const clean = ['BASH_ENV', 'ENV', 'SHELLOPTS', 'BASHOPTS', 'POSIXLY_CORRECT'];
   const unset = clean.map((name) => `-u ${name}`).join(' ');
-  // Whoever cleans up after a run ends the processes that have its id.
-  const sessionId = isLive ? `live-${runId}` : runId;
   return `${[
     refuseOldBash,
     // Only the end of its input ends the agent. Signals are not ignored, because the page's shell would inherit that.
@@ -65,7 +63,7 @@ export function agentScript({ nonce, runId, graceMs, isLive = false }: RemoteNam
     `( exec 24>&- 25>&- ${isolated} </dev/null; exec cat <"$__rb_d/e" >&2 ) & __rb_c="$__rb_c $!"`,
     'exec >/dev/null 2>&1',
     // The script grows with every step, so it lies in memory if it can: a full disk must not stop the step that frees it.
-    `__rb_b=${quoteForBash(pageShellPrelude(mark, sessionId, isLive))}`,
+    `__rb_b=${quoteForBash(pageShellPrelude(mark, runId, isLive))}`,
     `__rb_f=$(command mktemp /dev/shm/${agentFolder(runId)}XXXXXX) && builtin printf %s "$__rb_b" >"$__rb_f" ||`,
     '  { command rm -f -- "$__rb_f"; __rb_f=$__rb_d/script; builtin printf %s "$__rb_b" >"$__rb_f"; }',
     // The script keeps no name, because the person in an exercise must not find the code of its Cause.
@@ -74,7 +72,7 @@ export function agentScript({ nonce, runId, graceMs, isLive = false }: RemoteNam
     // Job control gives the page's shell its own process group and the default signal handlers.
     'set -m',
     '( set -m; exec 30<"$__rb_d/l"',
-    `  command env ${unset} RB_SESSION=${quoteForBash(sessionId)} __rb_d="$__rb_d" bash --norc --noprofile -s <&23 23<&- 24>&- 25>&- 27>&- 30<&- &`,
+    `  command env ${unset} RB_SESSION=${quoteForBash(runId)} __rb_d="$__rb_d" bash --norc --noprofile -s <&23 23<&- 24>&- 25>&- 27>&- 30<&- &`,
     '  builtin printf %s $! >"$__rb_d/pid"',
     '  wait $!; __rb_x=$?',
     `  builtin printf '${mark} X\\n' >&25; builtin printf '${mark} X %s\\n' $__rb_x >&24`,

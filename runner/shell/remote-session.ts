@@ -64,10 +64,13 @@ export class RemoteSession implements Session {
   /** Starts the process immediately, so that the shell starts while the caller prepares the run. */
   constructor(options: RemoteOptions) {
     this.#options = options;
-    const { runId, isLive = false } = options;
+    const { isLive = false } = options;
+    // Whoever cleans up after a run ends the processes and removes the folders that have its id. On a live system only
+    // the agent knows which processes must stay, so it has another id, and cleans up by itself.
+    const runId = isLive ? `live-${options.runId}` : options.runId;
     const names = { nonce: randomWord(), runId, graceMs: this.#graceMs, isLive };
     this.#connection = new RemoteConnection(
-      options,
+      { ...options, runId },
       names,
       (mark) => this.#onMark(mark),
       () => this.#stop({ kind: 'flooded' }),

@@ -56,6 +56,21 @@ describe.each(['here', 'there'])('on the target `%s`', (target) => {
     },
   );
 
+  test('a run that begins while the step of a killed one is still being ended leaves its service', async () => {
+    const stubborn = fence('bash', `sh -c 'trap "" TERM; echo $$ >hanging && exec sleep 60'`);
+    const { runbook, folder } = await livePage(`## Steps\n\n${start()}${stubborn}`, '', {
+      'b.md': page(fence('bash', 'true')),
+    });
+    await runbook('run b.md');
+    const run = startCli(folder, ['run', 'a.md', '--target', target]);
+    await expect.poll(() => isWritten(join(folder, 'hanging'))).toBe(true);
+    run.kill('SIGKILL');
+    await run;
+    await runbook('run b.md');
+    await expectGone(readPid(join(folder, 'hanging')));
+    await expectServing(folder);
+  });
+
   test('a background step ends with the run', async () => {
     const loop = (name: string): string =>
       `echo $BASHPID >${name}; echo up; while [ -e ${name} ]; do sleep 0.1; done`;
