@@ -45,6 +45,7 @@ const containers = 'test/containers/*.process.test.ts';
 const onMachines = [
   'test/{host,examples,lab}/*.process.test.ts',
   'test/package/engram.process.test.ts',
+  'test/scripts/verify.process.test.ts',
   'test/ops/{doctor/causes,sequences/machines}.process.test.ts',
   'test/content/{false-alarms,healthy-cluster,machines}.process.test.ts',
 ];

@@ -10,7 +10,9 @@ import { backgroundMark } from './background-mark.ts';
 export const sortMembers = [
   '__rb_v() { local f s p up=() is=() all=("${@:2}"); __rb_vs=; __rb_vn=',
   '  if [[ -e /proc/self/stat ]]; then (($# > 1)) || all=(/proc/[0-9]*)',
-  '    for f in "${all[@]#/proc/}"; do builtin read -r s </proc/$f/stat || continue; s=(${s##*\\) })',
+  '    for f in "${all[@]#/proc/}"; do builtin read -r s </proc/$f/stat || continue',
+  // Splitting a line costs as much as reading it, and most processes have nothing to do with the group.
+  '    [[ $s == *" $1 "* ]] || continue; s=(${s##*\\) })',
   '    [[ ${s[2]} == "$1" && ${s[0]} != Z ]] && up[f]=${s[1]}; done',
   '  else while builtin read -r -a s; do [[ ${s[2]} == "$1" && ${s[3]} != Z* ]] && up[${s[0]}]=${s[1]}',
   '    done < <(command ps -A -o pid= -o ppid= -o pgid= -o stat=); fi',

@@ -1,6 +1,5 @@
 // Bundles a program: a small loader, the program's code, and libraries that few of its commands need.
-import { createHash } from 'node:crypto';
-import { mkdir, readFile, rename, utimes, writeFile } from 'node:fs/promises';
+import { mkdir, rename, utimes, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild';
 import { readPackageInfo, shortPackageFile } from './package-info.ts';
@@ -39,7 +38,7 @@ export type Program = {
   readonly packageKeys?: readonly string[];
 };
 
-/** Writes the program to the folder `target`. Returns the hash of its code, and esbuild's metafiles. */
+/** Writes the program to the folder `target`. Returns esbuild's metafiles. */
 export async function bundleProgram(root: string, target: string, program: Program) {
   const { name, entry, libraries } = program;
   const { oldestNode } = await readPackageInfo(root);
@@ -78,13 +77,10 @@ const IMPORT_URL = require("node:url").pathToFileURL(__dirname + "/${program.sou
       }),
     ),
   ]);
-  // The lockfile stands for the libraries that are left out of the text.
-  const packages = await readFile(join(root, 'package-lock.json'));
-  const id = createHash('sha256').update(code.text).update(packages).digest('hex').slice(0, 16);
-  await writeAtomically(join(target, main), `const BUNDLE_ID = "${id}";\n${code.text}`);
+  await writeAtomically(join(target, main), code.text);
   await writeAtomically(join(target, `${name}.cjs`), loader.text, 0o755);
   await utimes(join(target, `${name}.cjs`), begunAt, begunAt);
-  return { id, metafiles: [code.metafile, ...metafiles] };
+  return [code.metafile, ...metafiles];
 }
 
 /** Writes a bundle as one file. */

@@ -75,7 +75,7 @@ export async function bundlePrograms(build: Build): Promise<readonly Metafile[]>
     bundleRunner({ root, target: join(target, 'runner'), packageName, pages: '../../../content/' }),
     ...programs.map((program) => bundleProgram(root, target, program)),
   ]);
-  const all = [...runner, ...others.flatMap(({ metafiles }) => metafiles)];
+  const all = [...runner, ...others.flat()];
   if (hasEngram) {
     // These are for the release that Engram's hosts get.
     await writeNotices(root, join(target, 'licenses'), all, packageName);

@@ -1,6 +1,7 @@
 // Bundles the runner: the program, its worker for jq, and the library.
 import { join } from 'node:path';
 import type { Metafile } from 'esbuild';
+import { identifySources } from '../../runner/system/build-id.ts';
 import { bundleFile, bundleLibrary, bundleProgram, wholePackage } from './program.ts';
 import { sqlParserLibrary } from './sql-parser.ts';
 
@@ -19,9 +20,10 @@ export async function bundleRunner(runner: RunnerBundle): Promise<readonly Metaf
   const { root, target } = runner;
   const define = {
     RUNBOOK_PACKAGE: JSON.stringify(runner.packageName),
+    RUNBOOK_BUILD_ID: JSON.stringify(identifySources(root, runner.packageName)),
     RUNBOOK_PAGES: JSON.stringify(runner.pages),
   };
-  const { id, metafiles } = await bundleProgram(root, join(target, 'bin'), {
+  const metafiles = await bundleProgram(root, join(target, 'bin'), {
     name: 'runbook',
     entry: "import './runner/cli/main.ts';",
     sourcePath: 'runbook.cjs',
@@ -51,7 +53,7 @@ export async function bundleRunner(runner: RunnerBundle): Promise<readonly Metaf
       { ...wholePackage('prom-client'), contents: "module.exports = require('prom-client');" },
       { file: 'glob.cjs', imports: /^glob$/, contents: "export { globSync } from 'glob';" },
     ],
-    define: { ...define, RUNBOOK_BUILD_ID: 'BUNDLE_ID', RUNBOOK_JQ_WORKER: '"./jq-worker.mjs"' },
+    define: { ...define, RUNBOOK_JQ_WORKER: '"./jq-worker.mjs"' },
   });
   const others = await Promise.all([
     bundleFile(root, join(target, 'bin/jq-worker.mjs'), {
@@ -64,7 +66,6 @@ export async function bundleRunner(runner: RunnerBundle): Promise<readonly Metaf
     }),
     bundleLibrary(root, 'runner/public-api.ts', join(target, 'index.cjs'), {
       ...define,
-      RUNBOOK_BUILD_ID: JSON.stringify(id),
       RUNBOOK_JQ_WORKER: '"./bin/jq-worker.mjs"',
     }),
   ]);

@@ -1,6 +1,6 @@
 // Chooses the checks, test files and scenarios that a command line asks for.
 import { pageChecks } from './checks.ts';
-import { isExhaustive, matchesFilters } from './files.ts';
+import { isExhaustive, listWholeQuickFiles, matchesFilters } from './files.ts';
 import type { Options } from './options.ts';
 import { fullParts, type Part, partsOfCheck, quickParts } from './parts.ts';
 
@@ -33,7 +33,8 @@ async function chooseForCheck(part: Part, options: Options): Promise<readonly st
   const { parts, filters } = options;
   if (filters.length > 0) return await chooseByFilters(part, filters);
   if (parts !== undefined && !parts.includes(part.name)) return [];
-  return await listForCheck(part);
+  const done = options.isAfterTest ? await listWholeQuickFiles() : [];
+  return (await listForCheck(part)).filter((id) => !done.includes(id));
 }
 
 async function chooseByFilters(part: Part, filters: readonly string[]): Promise<readonly string[]> {

@@ -24,6 +24,12 @@ export async function listVitestFiles(projects: readonly string[]): Promise<read
     .sort();
 }
 
+/** Returns the files of `npm test` that take no sample there, so that `npm run check` would only repeat them. */
+export async function listWholeQuickFiles(): Promise<readonly string[]> {
+  const files = await listVitestFiles(['quick']);
+  return files.filter((file) => !/\b(?:isQuick|sampleIfQuick)\b/.test(readFileSync(file, 'utf8')));
+}
+
 /** Playwright cannot list them before the site is built. */
 export function listBrowserFiles(): readonly string[] {
   return globSync('test/**/*.e2e.ts').sort();

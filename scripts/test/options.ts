@@ -8,6 +8,8 @@ export interface Options {
   readonly size: Size;
   readonly filters: readonly string[];
   readonly isStrict: boolean;
+  /** `npm test` has just run, so the files that it runs whole are not repeated. */
+  readonly isAfterTest: boolean;
   readonly seed: number;
   /** Undefined means all of them. */
   readonly parts: readonly string[] | undefined;
@@ -26,6 +28,9 @@ const usage = `Usage: npm test | npm run check | npm run test:full  [-- OPTIONâ€
   --strict     fail if a test is left out because this system lacks something
   --no-tests   only the checks: format, types, boundaries, dead code, scripts, pages
   --seed N     for random inputs and clusters: a number, or \`new\` (default: 1)
+
+For check:
+  --after-test  do not repeat the files that \`npm test\` runs whole
 
 For test:full:
   --shard I/N  only every Nth file or scenario of each part
@@ -58,18 +63,20 @@ export function parseOptions(args: readonly string[]): Options {
     args: [...args],
     allowPositionals: true,
     options: {
-      ...{ check: flag, full: flag, strict: flag, 'no-tests': flag },
+      ...{ check: flag, full: flag, strict: flag, 'no-tests': flag, 'after-test': flag },
       ...{ seed: text, shard: text, part: { ...text, multiple: true } },
     },
   });
   const { full, check, part, shard, seed, 'no-tests': onlyChecks } = values;
   if (!full && (part || shard)) throw new Error('--part and --shard belong to `npm run test:full`');
+  if (values['after-test'] && !check) throw new Error('--after-test belongs to `npm run check`');
   const unknown = part?.find((name) => !names.includes(name));
   if (unknown !== undefined) throw new Error(`There is no part \`${unknown}\``);
   return {
     size: full ? 'full' : check || onlyChecks ? 'check' : 'quick',
     filters: positionals,
     isStrict: values.strict,
+    isAfterTest: values['after-test'],
     seed: parseSeed(seed),
     parts: onlyChecks ? ['checks'] : part,
     shard: parseShard(shard),

@@ -120,9 +120,12 @@ async function leaveOutBrowserFile(file: string): Promise<Count> {
   return { passed: 0, failed: 0, failures: [], leftOut };
 }
 
+/** A cached page would pass by the code that is being measured. */
+const measuring = { size: 'check', env: { RUNBOOK_CACHE: 'off' } } as const;
+
 /** Of the unit tests. The configuration has the thresholds. */
 export function measureCoverage(names: readonly string[], suite: SuiteRun): Promise<Count> {
-  const run = createStarter({ ...suite, size: 'check' });
+  const run = createStarter({ ...suite, ...measuring });
   return runEach(names, suite, async (name) =>
     countTool(
       name,
@@ -132,7 +135,7 @@ export function measureCoverage(names: readonly string[], suite: SuiteRun): Prom
 }
 
 export function runMutants(areas: readonly string[], suite: SuiteRun): Promise<Count> {
-  const run = createStarter({ ...suite, size: 'check' });
+  const run = createStarter({ ...suite, ...measuring });
   return runEach(areas, suite, async (area) =>
     countTool(
       area,

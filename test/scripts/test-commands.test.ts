@@ -1,5 +1,5 @@
 // What the test commands choose, and what they count as a failure.
-import { globSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { choose } from '../../scripts/test/choose.ts';
 import {
@@ -37,6 +37,20 @@ test('`npm test` has tests of every part, all of which `npm run check` has too',
     expect.arrayContaining(['cluster', 'content', 'deployments', 'lab', 'ops', 'runner', 'site']),
   );
   expect(await listChosen('--check')).toEqual(expect.arrayContaining(quick));
+});
+
+test('after `npm test`, `npm run check` repeats only the files that have taken a sample', async () => {
+  const [quick, rest] = [await listChosen(), await listChosen('--check', '--after-test')];
+  expect(new Set([...quick, ...rest])).toEqual(new Set(await listChosen('--check')));
+  // A helper that took a sample for a file would be missed.
+  const sampling = globSync('test/**/*.ts').filter(
+    (file) =>
+      !/^test\/support\/(?:sample|scope)\.ts$/.test(file) &&
+      /^import \{[^}]*Quick\b/m.test(readFileSync(file, 'utf8')),
+  );
+  expect(rest.filter((id) => id.startsWith('test/') && quick.includes(id))).toEqual(
+    sampling.sort(),
+  );
 });
 
 test('`npm run check` does not load a file whose tests are all exhaustive', async () => {

@@ -32,11 +32,11 @@ export interface PageKey {
 
 export interface CachePlace {
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Build of the program. Undefined when running from the sources, which may change: then nothing is cached. */
+  /** Build of the program. If it is unknown, nothing is cached. */
   readonly buildId: string | undefined;
 }
 
-/** Undefined if caching is disabled: `RUNBOOK_CACHE=off`, no home folder, or running from the sources. */
+/** Undefined if caching is disabled: `RUNBOOK_CACHE=off`, no home folder, or an unknown build. */
 export function openPageCache<Value>({ env, buildId }: CachePlace): PageCache<Value> | undefined {
   if (buildId === undefined || env['RUNBOOK_CACHE'] === 'off') return undefined;
   const parent = cacheFolder(env);

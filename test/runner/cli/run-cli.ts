@@ -47,8 +47,8 @@ export function startCli(cwd: string, args: readonly string[], options: Options 
 /** These commands read the streams of their process, or run until it gets a signal. */
 const lastingCommands = ['approve', 'drill', 'guide', 'lsp', 'mcp', 'receive', 'train', 'watch'];
 
-/** The lock and the journal of a live run name its process, and a kept fixture outlives it. */
-const lastingOptions = /^--(?:target|keep|version)(?:=|$)/;
+/** A kept fixture outlives its process, and only the entry point knows the version. */
+const lastingOptions = /^--(?:keep|version)(?:=|$)/;
 
 /** Runs a command to its end. It gets a process of its own only if it needs one. */
 export function runCli(
