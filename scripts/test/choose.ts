@@ -33,7 +33,7 @@ async function chooseForCheck(part: Part, options: Options): Promise<readonly st
   const { parts, filters } = options;
   if (filters.length > 0) return await chooseByFilters(part, filters);
   if (parts !== undefined && !parts.includes(part.name)) return [];
-  const done = options.isAfterTest ? await listWholeQuickFiles() : [];
+  const done = options.skipsQuick ? await listWholeQuickFiles() : [];
   return (await listForCheck(part)).filter((id) => !done.includes(id));
 }
 

@@ -9,7 +9,7 @@ export interface Options {
   readonly filters: readonly string[];
   readonly isStrict: boolean;
   /** `npm test` has just run, so the files that it runs whole are not repeated. */
-  readonly isAfterTest: boolean;
+  readonly skipsQuick: boolean;
   readonly seed: number;
   /** Undefined means all of them. */
   readonly parts: readonly string[] | undefined;
@@ -30,7 +30,7 @@ const usage = `Usage: npm test | npm run check | npm run test:full  [-- OPTIONâ€
   --seed N     for random inputs and clusters: a number, or \`new\` (default: 1)
 
 For check:
-  --after-test  do not repeat the files that \`npm test\` runs whole
+  --skip-quick  do not repeat the files that \`npm test\` runs whole
 
 For test:full:
   --shard I/N  only every Nth file or scenario of each part
@@ -63,20 +63,20 @@ export function parseOptions(args: readonly string[]): Options {
     args: [...args],
     allowPositionals: true,
     options: {
-      ...{ check: flag, full: flag, strict: flag, 'no-tests': flag, 'after-test': flag },
+      ...{ check: flag, full: flag, strict: flag, 'no-tests': flag, 'skip-quick': flag },
       ...{ seed: text, shard: text, part: { ...text, multiple: true } },
     },
   });
   const { full, check, part, shard, seed, 'no-tests': onlyChecks } = values;
   if (!full && (part || shard)) throw new Error('--part and --shard belong to `npm run test:full`');
-  if (values['after-test'] && !check) throw new Error('--after-test belongs to `npm run check`');
+  if (values['skip-quick'] && !check) throw new Error('--skip-quick belongs to `npm run check`');
   const unknown = part?.find((name) => !names.includes(name));
   if (unknown !== undefined) throw new Error(`There is no part \`${unknown}\``);
   return {
     size: full ? 'full' : check || onlyChecks ? 'check' : 'quick',
     filters: positionals,
     isStrict: values.strict,
-    isAfterTest: values['after-test'],
+    skipsQuick: values['skip-quick'],
     seed: parseSeed(seed),
     parts: onlyChecks ? ['checks'] : part,
     shard: parseShard(shard),

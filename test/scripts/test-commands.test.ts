@@ -40,7 +40,7 @@ test('`npm test` has tests of every part, all of which `npm run check` has too',
 });
 
 test('after `npm test`, `npm run check` repeats only the files that have taken a sample', async () => {
-  const [quick, rest] = [await listChosen(), await listChosen('--check', '--after-test')];
+  const [quick, rest] = [await listChosen(), await listChosen('--check', '--skip-quick')];
   expect(new Set([...quick, ...rest])).toEqual(new Set(await listChosen('--check')));
   // A helper that took a sample for a file would be missed.
   const sampling = globSync('test/**/*.ts').filter(

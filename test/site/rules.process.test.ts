@@ -37,7 +37,7 @@ describe('promtool', () => {
     expect(exitCode, all).toBe(0);
   };
   // These evaluate hours or days of samples for every objective.
-  const isLong = (file: string) => file.endsWith('burn.test.yml');
+  const isLong = (file: string) => /(?:burn|slo-outage|slo-alerts)\.test\.yml$/.test(file);
   test.each(testFiles.filter((file) => !isLong(file)))('passes %s', passes);
   test.each(testFiles.filter(isLong))('passes %s', { tags: 'full' }, passes);
 

@@ -135,6 +135,7 @@ test('with one file for each page and a base, every link is a file, and an alert
 
 test('with ClientRouter and a site’s own components, every runbook that a reader opens works', {
   timeout,
+  tags: ['full'],
 }, async () => {
   const components = {
     Head: './src/Head.astro',

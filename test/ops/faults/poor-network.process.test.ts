@@ -1,3 +1,4 @@
+// @module-tag full
 // With the timings of production: those of the profile `fast` are shorter than TCP takes to repeat a lost packet.
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';

@@ -1,6 +1,6 @@
 // In an incident the network may be what is down: what was opened once can be read, searched and used without it.
 
-import { expect, test } from '@playwright/test';
+import { expect, type Page, test } from '@playwright/test';
 import { paste } from '../support/paste.ts';
 import { project } from '../support/project.ts';
 import { staticHost } from '../support/static-host.ts';
@@ -9,28 +9,44 @@ const runbook = '/operations/cluster-management/unplanned-node-failure/';
 
 test.use({ serviceWorkers: 'allow' });
 
+// Saving the site takes many seconds, so these share one visit.
 test('after one visit, runbooks, alerts and the search work without a network', async ({
   page,
   context,
 }) => {
   await page.goto('/');
-  await page.evaluate(async () => {
-    await navigator.serviceWorker.ready;
-  });
-  await page.reload();
+  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
   await context.setOffline(true);
-  await page.goto('/operations/runbooks/engram-node-down?node=node-2');
-  await page.waitForURL(`${runbook}?node=node-2`);
-  await expect(page.getByText('The site cannot be reached. This saved copy is from')).toBeVisible();
-  await expect(await paste(page, 'diagnose', 'service-stopped node-2 critical')).toContainText(
-    'Next: Start',
-  );
+  await test.step('the search works in the tab of the first visit', () => expectSearch(page));
+
+  await test.step('the link of an alert leads to its page, which judges a paste', async () => {
+    await page.goto('/operations/runbooks/engram-node-down?node=node-2');
+    await page.waitForURL(`${runbook}?node=node-2`);
+    const banner = page.getByText('The site cannot be reached. This saved copy is from');
+    await expect(banner).toBeVisible();
+    const judged = await paste(page, 'diagnose', 'service-stopped node-2 critical');
+    await expect(judged).toContainText('Next: Start');
+  });
+
+  await test.step('the saved copy has the pages that a runbook links to', async () => {
+    const missing = await page.locator('.facts-page a[href^="/"]').evaluateAll(async (links) => {
+      const paths = links.map((link) => (link as HTMLAnchorElement).pathname);
+      const answers = await Promise.allSettled(paths.map((path) => fetch(path)));
+      return paths.filter((_, index) => answers[index]?.status === 'rejected');
+    });
+    expect(missing).toEqual([]);
+  });
+
+  await test.step('the search works on a saved page', () => expectSearch(page));
+});
+
+async function expectSearch(page: Page): Promise<void> {
   await page.keyboard.press('Control+k');
   await page.locator('.pagefind-ui__search-input').fill('no space left on device');
   await expect(page.locator('.pagefind-ui__result-title').first()).toHaveText(
     'Free up a full disk',
   );
-});
+}
 
 // If an assertion finds no element at first, Playwright describes the whole page, which takes longer than the deadline
 // for this one. It does not do that for counts and lists.
@@ -90,32 +106,6 @@ for (const trouble of ['answers 502', 'resets', 'hangs'] as const) {
     }
   });
 }
-
-test('the search works without a network in the tab of the first visit', async ({
-  page,
-  context,
-}) => {
-  await page.goto('/');
-  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
-  await context.setOffline(true);
-  await page.keyboard.press('Control+k');
-  await page.locator('.pagefind-ui__search-input').fill('no space left on device');
-  await expect(page.locator('.pagefind-ui__result-title').first()).toHaveText(
-    'Free up a full disk',
-  );
-});
-
-test('the saved copy has the pages that a runbook links to', async ({ page, context }) => {
-  await page.goto(runbook);
-  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
-  await context.setOffline(true);
-  const missing = await page.locator('.facts-page a[href^="/"]').evaluateAll(async (links) => {
-    const paths = links.map((link) => (link as HTMLAnchorElement).pathname);
-    const answers = await Promise.allSettled(paths.map((path) => fetch(path)));
-    return paths.filter((_, index) => answers[index]?.status === 'rejected');
-  });
-  expect(missing).toEqual([]);
-});
 
 test('without a network, a page that is not saved says so', async ({ page }) => {
   const host = await staticHost(`${project}/dist`);
