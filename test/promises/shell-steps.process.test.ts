@@ -10,19 +10,18 @@ import { stepsOf } from '../support/judge-page.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { scheduleSeeds } from '../support/seeds.ts';
 import { localShell, oldBash, remoteShell } from '../support/shell.ts';
-import { commands, data, drawProgram } from './failures/shell-programs.ts';
+import { commands, data, drawProgram, failures } from './failures/shell-programs.ts';
 
 const seeds = scheduleSeeds(200, 5000);
 process.stdout.write(`The programs are drawn with SEED=${seeds[0]} to ${seeds.at(-1)}\n`);
 
 /** Returns the tries of a program: one without a failure, and one in which each command fails. */
 function listTries(seed, { stops }) {
-  const ways = ['no', '1', 'no', '2', '255'];
-  const failures = [...stops.keys()].map((failing) => {
-    const how = ways[(seed + failing) % ways.length];
-    return { failing, how, mustStop: stops.get(failing).includes(how === 'no' ? 'no' : 'error') };
+  const tries = [...stops.keys()].map((failing) => {
+    const how = failures[(seed + failing) % failures.length];
+    return { failing, how, mustStop: stops.get(failing).includes(how) };
   });
-  return [{ failing: 'none', how: '', mustStop: false }, ...failures];
+  return [{ failing: 'none', how: '', mustStop: false }, ...tries];
 }
 
 function readCalls(file) {
@@ -47,11 +46,12 @@ async function findDifferences(seed, shell, bench) {
   const [step] = stepsOf(`~~~bash risk=${risk}\n${program.code}\n~~~\n`);
   const tries = listTries(seed, program);
   const inBash = await runInBash(program.code, tries, bench, seed);
+  const text = shellTextOf(step);
   const differences = [];
   for (const [index, { failing, how, mustStop }] of tries.entries()) {
     const file = join(bench.folder, `${seed}-runner-${failing}`);
     shell.session.prepend(`CALLS=${file} FAILING=${failing} HOW=${how}; `);
-    const { outcome, reason } = judgeStep(step, await shell.observe(shellTextOf(step)), {});
+    const { outcome, reason } = judgeStep(step, await shell.observe(text), {});
     const all = inBash[index];
     const place = all.findIndex((call) => call.split(' ')[0] === `${failing}`);
     const expected =

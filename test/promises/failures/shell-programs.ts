@@ -1,17 +1,28 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are bash, where ${…} is an expansion
 // Draws shell programs from a grammar. For each numbered command, it says which failures must stop the step there.
-//
-// A command can fail in two ways: with an `error`, which has a message, or with a silent `no`.
 import { createSeededRandom, randomInteger } from '../../../cluster/io/random.ts';
 
-/** For each kind of place, the failures that stop a step. */
-const stoppedBy = {
-  plain: ['error', 'no'],
-  asked: ['error'],
-  'inside a handled command': ['error'],
-  'discarded in a handled command': ['error'],
-  handled: [],
+/** The ways in which a command can fail. `no` is a silent exit code 1, and each other code comes with a message. */
+export const failures = ['no', '1', '2', '127', '255'];
+
+/** The words that call each kind of command. `pgrep` and `pidof` are known to say no with 1. */
+const callers = {
+  program: 'act',
+  'remote program': 'ssh db1 act',
+  question: 'pgrep',
+  'remote question': 'ssh -p 22 db1 pgrep',
+  'question behind sudo': 'sudo -u app pgrep',
 };
+
+/** Returns the failures that stop a step, by the list in the reference. */
+function listStops(place, kind) {
+  if (place === 'plain') return failures;
+  if (place === 'handled' || place === 'waived') return [];
+  if (kind === 'question behind sudo' && place !== 'tested') return ['1', '2', '127', '255'];
+  if (kind.includes('question')) return ['2', '127', '255'];
+  if (place === 'asked' || place === 'discarded') return failures;
+  return place === 'negated' || kind === 'remote program' ? ['127', '255'] : ['127'];
+}
 
 /** Bash code for both shells. `$FAILING` and `$HOW` say which command fails, and each call is noted in `$CALLS`. */
 export const commands = `
@@ -22,8 +33,13 @@ act() {
   echo "command $1 is jammed" >&2
   return "$HOW"
 }
+pgrep() { act "$@"; }
+pidof() { act "$@" && return 1; }
+sudo() { "\${@:3}"; }
+ssh() { echo 'Authorized use only.' >&2; [[ $1 != -p ]] || shift 2; "\${@:2}"; }
 refuse() { act "$@" && return 1; }
 produce() { act "$@" && cat "$DATA/$2"; }
+download() { produce "$@"; local code=$?; return $((code == 141 ? 23 : code)); }
 `;
 
 /** The large file does not fit into a pipe, so its writer is killed when the reader has seen enough. */
@@ -40,64 +56,94 @@ export function drawProgram(seed) {
   const stops = new Map();
   const definitions = [];
 
-  const call = (name, place, ...args) => {
-    stops.set(stops.size + 1, stoppedBy[place]);
-    return [name, stops.size, ...args].join(' ');
+  const call = (words, kind, place, ...args) => {
+    stops.set(stops.size + 1, listStops(place, kind));
+    return [words, stops.size, ...args].join(' ');
   };
-  const act = (place, ...args) => call('act', place, ...args);
-  const produce = (place) => call('produce', place, pick(['small', 'large']));
+  const act = (place, ...args) => call('act', 'program', place, ...args);
+  const ask = (place) => {
+    const kind = pick(Object.keys(callers));
+    return call(callers[kind], kind, place);
+  };
+  const produce = (place, name = 'produce') =>
+    call(name, 'program', place, pick(['small', 'large']));
+  /** Like curl, `download` has a code of its own for a closed pipe. */
+  const download = (place) => produce(place, pick(['produce', 'download']));
 
+  /** Nothing stops a step inside a command that `|| true` follows. */
+  const within = (place, inner) => (place === 'waived' ? place : inner);
   /** Whoever looks at the exit code of several commands sees only that of the last. */
-  const above = (place) => {
-    if (onlyReads || place === 'plain' || place.startsWith('discarded')) return place;
-    return place === 'asked' ? 'plain' : 'inside a handled command';
-  };
+  const above = (place) => (place === 'discarded' ? place : within(place, 'plain'));
   /** Bash discards the exit code of a substitution, and of a command before a pipe. */
-  const discarded = (place) => {
-    if (place === 'plain' || place === 'asked') return onlyReads ? 'asked' : 'plain';
-    return onlyReads ? 'inside a handled command' : 'discarded in a handled command';
-  };
+  const discarded = (place) => (onlyReads ? within(place, 'discarded') : above(place));
   const beforeAnd = (place) => (place === 'plain' ? 'asked' : place);
 
   const list = (place, depth) => {
     const count = depth > 2 ? 0 : randomInteger(random, 2);
     const first = Array.from({ length: count }, () => statement(above(place), depth + 1));
-    return [...first, act(place)].join(pick(['; ', '\n']));
+    return [...first, ask(place)].join(pick(['; ', '\n']));
   };
+  /** A reserved word may follow a compound command without a semicolon, and a parenthesis needs no blank. */
+  const body = (place, depth) =>
+    pick([
+      () => ` ${list(place, depth)}; `,
+      () => `\n${list(place, depth)}\n`,
+      () => `( ${list(place, depth + 1)} )`,
+      () => ` {${body(place, depth + 1)}} `,
+      () => ` if ${pick(['[[ -d / ]] ', '((1))', '{ true; } '])}then ${ask(place)}; fi `,
+      () => ` case a in a)${body(place, depth + 1)}esac \\\n`,
+      () => ` for ((once = 0; once < 1; once++)) do ${act(above(place))}; done `,
+    ])();
   /** Bash 5.2 itself cannot run a substitution in which a semicolon follows a here-document. */
   const listInSubstitution = (place, depth) => {
     const text = list(place, depth);
-    return text.includes('<<END') ? act(place) : text;
+    return /<<END|case /.test(text) ? ask(place) : text;
   };
   const define = (place, depth) => {
-    const body = list(place, depth);
-    definitions.push(`task${definitions.length}() {\n${body}\n}`);
+    const text = body(place, depth);
+    definitions.push(`task${definitions.length}() {${text}}`);
     return `task${definitions.length - 1}`;
   };
   const command = (place, depth) =>
     pick([
-      () => act(place),
+      () => ask(place),
       () => act(place, '"two words"', '>/dev/null'),
       () => define(place, depth),
-      () => `{ ${list(place, depth)}; }`,
+      () => `{${body(place, depth)}}`,
       () => `( ${list(place, depth)} )`,
     ])();
-  const condition = (depth) =>
-    pick([
-      () => command('handled', depth),
-      () => call('refuse', 'handled'),
-      () => `! ${act('handled')}`,
-      () => `${act('handled')} && ${call('refuse', 'handled')}`,
-      () => `${produce('handled')} | grep -q ${pick(['Ready', 'absent'])}`,
-      () => `[ -z "$(${produce('inside a handled command')} | head -n 1)" ]`,
+  const condition = (place, depth) => {
+    const [tested, unseen] = [within(place, 'tested'), within(place, 'discarded')];
+    return pick([
+      () => body(tested, depth + 1),
+      () => ` ${command(tested, depth)}; `,
+      () => ` ${call('refuse', 'program', tested)}; `,
+      () => ` ! ${ask(tested)}; `,
+      () => ` ${ask(tested)} && ${call('pidof', 'question', tested)}; `,
+      () => ` ${download(unseen)} | grep -q ${pick(['Ready', 'absent'])}; `,
+      () => ` ${command(unseen, depth + 1)} | grep -q absent; `,
+      () => ` [ -z "$(${download(unseen)} | head -n 1)" ]; `,
     ])();
+  };
   const substitution = (place, depth) =>
     pick([
-      () => `$(${listInSubstitution(discarded(place), depth)})`,
-      () => `$(${produce(discarded(place))} | ${pick(['head -n 1', 'wc -l'])})`,
+      () => `$( ${listInSubstitution(discarded(place), depth)})`,
+      () => `$(${download(discarded(place))} | ${pick(['head -n 1', 'wc -l'])})`,
       () => `$(cat <<TEXT | wc -l\ntext\nTEXT\n)`,
-      () => `\`${act(discarded(place))}\``,
-      () => `\${UNSET:-$(${act(discarded(place))})}`,
+      () => `\`${ask(discarded(place))}\``,
+      () => `\${UNSET:-$(${ask(discarded(place))})}`,
+    ])();
+  /** An error stops the step only if the loop would end because of it. */
+  const loop = (place) =>
+    pick([
+      () => `for try in 1 2; do ${ask('handled')} && break; done`,
+      () => `for try in 1 2; do if ${ask('handled')}; then break; fi done`,
+      () => `for try in 1 2; do ${download('handled')} | grep -q Ready && break; done`,
+      () => `tries=0; until ((tries++)) || ${ask('handled')}; do :; done`,
+      () => `while ${call('pidof', 'question', within(place, 'tested'))}; do :; done`,
+      () => `while ${produce(within(place, 'discarded'))} | grep -q absent; do :; done`,
+      () => `until [ -z "$(${ask(within(place, 'discarded'))})" ]; do :; done`,
+      () => 'tries=0; while((tries++ < 1))do :; done',
     ])();
 
   /** The commands that it ends with succeed, unless they are made to fail. */
@@ -105,29 +151,37 @@ export function drawProgram(seed) {
     pick([
       () => command(place, depth),
       () => `${command(beforeAnd(place), depth)} && ${act(place)}`,
-      () => `${call('refuse', beforeAnd(place))} && ${act(place)}; ${act(place)}`,
-      () => `${command('handled', depth)} || ${act(place, '$?')}`,
-      () => `${act('handled')} && ${act('handled')} || ${act(place)}`,
-      () => `${act('handled')}; ${act(place, '$?')}`,
+      () => `${call('pidof', 'question', beforeAnd(place))} && ${act(place)}; ${act(place)}`,
+      () => `true | ${define(beforeAnd(place), depth + 1)} && ${act(place)}`,
+      () => `${command(within(place, 'tested'), depth)} || ${act(place)}`,
+      () => `${command(within(place, 'handled'), depth)} || ${act(place, '$?')}`,
+      () => `${command('waived', depth)} || true`,
+      () => `${ask(within(place, 'tested'))} && ${ask(within(place, 'tested'))} || ${act(place)}`,
+      () => `${ask('handled')}; ${act(place, '$?')}`,
+      () => `${act(onlyReads ? 'handled' : place)}; echo $?`,
+      () => `! ${call('refuse', 'program', within(place, 'negated'))}`,
       () => `${act(place, 'word')}; ${act(place, '$_')}`,
       () => `${produce('handled')} | wc -l; ${act(place, '"${PIPESTATUS[*]}"')}`,
-      () => `if ${condition(depth)}; then ${list(place, depth)}; else ${act(place, '$?')}; fi`,
+      () => `if${condition(place, depth)}then${body(place, depth + 1)}else ${act(place)}; fi`,
+      () => `if ${ask('handled')}; then :; else ${act(place, '$?')}; fi`,
       () => `case b in a) ${act(place)};; b) ${list(place, depth)};; esac`,
-      () => `for item in 1 2; do ${list(above(place), depth)}; done`,
-      () => `for try in 1 2; do ${act('handled')} && break; done; ${act(place)}`,
+      () => `for item in 1 2; do${body(above(place), depth)}done`,
+      () => `${loop(place)}; ${act(place)}`,
+      () => `${loop(place)}; ${act(place)}`,
       () => `while read -r line; do ${act(above(place), '"$line"')}; done < "$DATA/small"`,
-      () => `${produce(discarded(place))} | ${pick(['head -n 1', 'tail -n 1'])}`,
+      () => `${(onlyReads ? download : produce)(discarded(place))} | ${pick(['head', 'tail'])} -n 1`,
       () => `${produce(discarded(place))} | sort -r | head -n 1 && ${act(place)}`,
       () => act(place, `"${substitution(place, depth)}"`),
+      () => `VALUE=${substitution(place, depth)}; ${act(place, '"$VALUE"')}`,
       () => `export VALUE="${substitution(place, depth)}"; ${act(place, '"$VALUE"')}`,
       () => `for item in ${substitution(place, depth)} last; do ${act(above(place))}; done`,
       () =>
         `{ ${act(above(place))} <<END${depth}\n${substitution(above(place), depth)}\nEND${depth}\n${act(place)}\n}`,
-      () => `head -n 1 <(${produce(discarded(place))})`,
+      () => `head -n 1 <(${download(discarded(place))})`,
       () => `[[ -d /absent && -n $(${act('plain')}) ]] || ${act(place)}`,
       () => `eval '${act(above(place))}; ${act(place)}'`,
-      () => `${command('plain', depth)} & wait`,
-      () => `${produce(discarded('plain'))} | tail -n 1 & wait`,
+      () => `${command(within(place, 'plain'), depth)} & wait`,
+      () => `${produce(within(place, 'plain'))} | tail -n 1 & wait`,
     ])();
 
   const statements = Array.from({ length: 1 + randomInteger(random, 2) }, () =>
