@@ -41,9 +41,8 @@ function watchedTextOf(step: Step): string {
     { line: step.codeLine, acceptsFailure: expected !== 0, hasTable: expected === 'any' },
     {
       tolerance: 'none',
-      onlyReads: step.risk === 'read-only',
-      isLast: true,
-      hidesMessages: mergesStderr,
+      consequence: 'end',
+      purpose: step.risk === 'read-only' ? 'read-only' : 'change',
     },
   );
   return runWatched(watched, step.codeLine, mergesStderr);

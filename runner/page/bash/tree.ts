@@ -60,6 +60,17 @@ export function listSubstitutions(node: CommandNode): readonly Substitution[] {
   return listOwnNodes(node).filter((each): each is Substitution => 'script' in each);
 }
 
+/** Returns the statements of a substitution, unless checks between them would change what it does. */
+export function listWatchable({ script }: Substitution): readonly Statement[] {
+  // With backslashes, the text in backticks is not what bash runs.
+  if (script === undefined || script.source !== undefined) return [];
+  // `$(<file)` prints its file only if it stands alone.
+  const [first, second] = script.commands.map(({ command }) => command);
+  const isFile =
+    first?.type === 'Command' && first.name === undefined && first.redirects.length > 0;
+  return isFile && second === undefined ? [] : script.commands;
+}
+
 /** Returns the substitution whose exit code a plain assignment takes, as in `NAME=$(…)`. */
 export function findAssignedValue(node: CommandNode): Substitution | undefined {
   if (node.type !== 'Command' || node.name !== undefined) return undefined;
@@ -87,6 +98,13 @@ export function isNegated(node: PipelineNode): boolean {
 /** Returns the name of a simple command. It is empty for a compound command and for a plain assignment. */
 export function nameCommand(node: SyntaxNode | undefined): string {
   return node?.type === 'Command' ? (node.name?.value ?? '') : '';
+}
+
+/** Returns the name of a command, or of the last one in a group. */
+export function findEnding(node: Statement['command'] | undefined): string {
+  return node?.type === 'BraceGroup'
+    ? findEnding(node.body.commands.at(-1)?.command)
+    : nameCommand(node);
 }
 
 export function listRedirections(node: CommandNode): readonly Redirection[] {

@@ -3,8 +3,8 @@
 //
 // A call keeps `$?` and `$_`, adds no line, and shows nothing under `set -x`. In a shell that lacks the functions, such
 // as one to which `declare -f` has sent a function of the page, it becomes `eval "(exit $?) # …"`, which does nothing.
-import { type Context, numberContext } from './context.ts';
-import type { Traits } from './exit-rule.ts';
+import { type Context, consequences, numberContext } from './context.ts';
+import { chooseAccepted, type Traits } from './exit-rule.ts';
 
 /** The contexts in which some code may run: all of them in a function, and otherwise one. */
 export type Contexts = readonly Context[];
@@ -26,15 +26,28 @@ export function writeContexts(contexts: Contexts): string {
   return writeChoice(contexts, (context) => digits.charAt(numberContext(context)));
 }
 
-/** Returns the rule for one command, such as `q:1.2.3.4`. A `+` says that its documented codes always are answers. */
-export function writeRule(accepted: string, { answers, isDirect }: Traits): string {
-  return `${accepted}:${answers.join('.')}${isDirect ? '+' : ''}`;
+export function writeConsequence(contexts: Contexts): string {
+  return writeChoice(contexts, ({ consequence }) => `${consequences.indexOf(consequence)}`);
 }
+
+/**
+ * Returns the rule for one command, such as `q:1m.2.3`. It has the accepted letter and the answers, where `m` marks an
+ * ambiguous one. A subshell's rule ends with its offset, as in `z:@17`.
+ */
+export function writeRule(traits: Traits, contexts: Contexts): string {
+  const { answers, ambiguous, subshell } = traits;
+  const accepted = writeChoice(contexts, (context) => chooseAccepted(traits, context));
+  const codes = answers.map((code) => (ambiguous.includes(code) ? `${code}m` : code));
+  return `${accepted}:${codes.join('.')}${subshell === undefined ? '' : `@${subshell}`}`;
+}
+
+/** Each call ends with this text. */
+export const endOfCall = '; } 2>/dev/null';
 
 /** The `&&` hides the exit code that is passed on from `set -e` and from the page's ERR trap. */
 export function writeCall(name: string, ...words: readonly (string | number)[]): string {
   const call = ['"${__rb_check:-eval}" "(exit $?) #" "$?"', name, ...words].join(' ');
-  return `{ ${call} "\${__rb_check:+$_}" && : "\${_-}"; } 2>/dev/null`;
+  return `{ ${call} "\${__rb_check:+$_}" && : "\${_-}"${endOfCall}`;
 }
 
 /** Expands to the exit codes of the pipeline that has just ended. */
@@ -44,7 +57,7 @@ export const pipeStatus = '${__rb_check:+"${PIPESTATUS[@]}"}';
  * Returns an expansion that follows a substitution. It is empty, unless the step must stop. Then it divides by zero, which
  * is the only way to keep bash from running the command whose words it expands.
  */
-export function writeGuard(line: number, rule: string): string {
-  const offset = `$(__rb_check _ $? substitution ${line} ${rule} _)`;
+export function writeGuard(line: number, consequence: string, rule: string): string {
+  const offset = `$(__rb_check _ $? substitution ${line} ${consequence} ${rule} _)`;
   return `\${__rb_check:+\${__rb_success[$?]-\${__rb_empty:${offset}}}}`;
 }

@@ -11,6 +11,10 @@
 //   shift     by how much the shell's line numbers are too high
 //   line      the line of the step's statement that has begun and not ended
 //   open      not empty from the check before a command until the next check
+//   judged    the depth of functions and the exit code that the last check has seen
+//   writer    not empty in a process that writes into a pipe
+//   token     names the pipeline that this process, or its parent, has begun last
+//   parent    the token that this process has inherited
 //   trapped   the process that runs one of the page's traps
 //   job       not empty in a process that was started with `&`
 //   waits     not empty once the page has asked about a job, as with `wait $PID`
@@ -20,12 +24,17 @@ import { allContexts } from './context.ts';
 import { evalChecks } from './eval-checks.ts';
 import { accepts } from './exit-rule.ts';
 import { jobChecks } from './job-checks.ts';
+import { loopChecks } from './loop-checks.ts';
+import { ruleChecks } from './rule-checks.ts';
+import { stopWord, subshellChecks } from './subshell-checks.ts';
 
 /** A function that foreign code calls, such as a library's `retry`, may well be allowed to fail. */
 const unknownCaller = allContexts.findIndex(({ tolerance }) => tolerance === 'handled');
 
-/** The word in bash's message about the arithmetic error that stops a command. */
-export const stopWord = '__rb_stopped';
+const withCapitals = (letters: string) => letters + letters.toUpperCase();
+/** The letters that accept a plain no, and those that accept any exit code 1. */
+const anyNo = withCapitals(accepts.answer + accepts.quietAnswer);
+const anyOne = withCapitals(accepts.started + accepts.connected);
 
 const dispatch = `
 # Usage: __rb_check _ STATUS NAME WORD… LAST_ARGUMENT
@@ -33,9 +42,10 @@ const dispatch = `
 __rb_check() {
   # In a trap, bash leaves this variable alone. A trap cleans up after a stop, so it is not watched.
   __rb_command[0]=$BASH_COMMAND
-  case $3/$#/$2/\${7-} in after/9/0/* | after/9/*/${accepts.anything}:* | after/9/1/${accepts.documented}:1+)
+  case $3/$#/$2/\${7-} in after/9/0/* | after/9/*/${accepts.anything}:* | after/9/1/[${anyNo}]:1 | after/9/1/[${anyOne}]:*)
     [[ -e \${__rb_step_is[stop]} || \${__rb_step_is[eval]} || $__rb_command != __rb_command* ]] ||
-      { __rb_step_is[open]=; return "$2"; }
+      { __rb_step_is[open]= __rb_step_is[judged]=$((\${#FUNCNAME[@]} + 1))/$2; return "$2"; } ;;
+  vouch/*/0/*) return 0
   esac
   if [[ $3 == *_line && $__rb_command == __rb_command* && \${__rb_step_is[running]} && -z \${__rb_step_is[trapped]} ]]; then
     [[ $3 == open_line ]] || { __rb_step_is[line]=; return "$2"; }
@@ -89,47 +99,6 @@ __rb_abort() {
 __rb_stop() { __rb_record "$@"; __rb_abort; }
 __rb_follow_stop() { [[ ! -e \${__rb_step_is[stop]} ]] || __rb_abort; }`;
 
-/**
- * Standard error, on descriptor 23, is a named pipe or a file, and each write sets its time. So a command was quiet if a
- * file that was touched before it is the newer one. Older releases of bash compare only seconds, and `test` does better.
- */
-const messages = `
-__rb_is_quiet() {
-  local __rb_file=\${__rb_marks[__rb_depth]-}
-  [[ $__rb_file -nt /dev/fd/23 ]] || command -p env test "$__rb_file" -nt /dev/fd/23
-}
-
-# The clock of files has ticks, so an earlier message may still have the same time. One that keeps coming counts.
-__rb_mark() {
-  local __rb_try
-  __rb_marks[__rb_depth]=$__rb_d/mark-$BASHPID-$__rb_depth
-  for __rb_try in {1..25}; do
-    __rb_touch "\${__rb_marks[__rb_depth]}" && __rb_is_quiet && break
-  done
-}
-
-# Usage: __rb_accepts RULE CODE
-__rb_accepts() {
-  local __rb_answers=\${1#*:} __rb_is_documented=
-  (($2 != 0)) || return 0
-  # The reader of a pipe has seen enough.
-  [[ $2 != 141 || $BASHPID == "$$" ]] || return 0
-  [[ -z \${__rb_step_is[job]} ]] || ! __rb_was_killed "$2" || return 0
-  [[ .\${__rb_answers%+}. != *."$2".* ]] || __rb_is_documented=1
-  __rb_choose "\${1%:*}"
-  case $__rb_choice in
-    ${accepts.anything}) return 0 ;;
-    ${accepts.judgedInside}) [[ -z \${__rb_step_is[open]} ]] ;;
-    ${accepts.ownCode}) (($2 < 126)) ;;
-    ${accepts.documented}) [[ $__rb_is_documented ]] ;;
-    ${accepts.quietNo} | ${accepts.quietCode})
-      # Under set -x, no command is quiet.
-      [[ $__rb_is_documented && ($__rb_answers == *+ || $- == *x*) ]] && return 0
-      [[ $2 == 1 || ($__rb_choice == ${accepts.quietCode} && $2 -lt 126) ]] && __rb_is_quiet ;;
-    *) return 1 ;;
-  esac
-}`;
-
 const commands = `
 # Usage: __rb_open_line LINE. After an error in an expansion, such as a division by zero, bash drops the rest of a line.
 __rb_open_line() {
@@ -140,26 +109,33 @@ __rb_open_line() {
 }
 __rb_close_line() { __rb_step_is[line]=; }
 
-# Usage: __rb_before CONTEXTS NEEDS_MARK
+# Usage: __rb_before CONTEXTS LOOKS_AT_MESSAGES
 __rb_before() {
-  local __rb_other
   __rb_follow_stop
   [[ \${__rb_step_is[waits]} ]] || __rb_collect_ended
+  __rb_begin_command "$1"
+  (($2 == 0)) || __rb_mark
+}
+
+# Usage: __rb_begin_command CONTEXTS. If the command is a function, it runs in that context.
+__rb_begin_command() {
+  local __rb_other
   __rb_step_is[open]=1
   for __rb_other in "\${!__rb_callers[@]}"; do
     ((__rb_other <= __rb_depth)) || builtin unset '__rb_callers[__rb_other]'
   done
   __rb_choose "$1"
   __rb_callers[__rb_depth + 1]=$((64#$__rb_choice))
-  (($2 == 0)) || __rb_mark
+  [[ \${__rb_step_is[token]} == "$BASHPID"-* ]] || __rb_step_is[parent]=\${__rb_step_is[token]}
+  __rb_step_is[token]=$BASHPID-$((++__rb_pipelines_begun[0]))
 }
 
-# Usage: __rb_after LINE IS_LAST RULES_IF_PASSED RULES_IF_FAILED CODE…
+# Usage: __rb_after LINE CONSEQUENCE RULES RULES_WITH_PIPEFAIL CODE…
 __rb_after() {
-  local __rb_line=$1 __rb_last=$2 __rb_rules=$4, __rb_code __rb_failure=0 __rb_others=()
+  local __rb_line=$1 __rb_consequence=$2 __rb_rules=$4, __rb_code __rb_failure=0 __rb_others=()
   __rb_end_eval
   __rb_follow_stop
-  ((__rb_status != 0)) || __rb_rules=$3,
+  [[ -o pipefail ]] || __rb_rules=$3,
   builtin shift 4
   # A compound command whose redirection has failed leaves PIPESTATUS alone.
   [[ $__rb_rules == *,*, ]] || builtin set -- "$__rb_status"
@@ -171,43 +147,31 @@ __rb_after() {
     }
     __rb_rules=\${__rb_rules#*,}
   done
-  __rb_step_is[open]=
+  __rb_step_is[open]= __rb_step_is[judged]=$__rb_depth/$__rb_status
   ((__rb_failure != 0)) || return 0
+  ! __rb_postpone "$__rb_consequence" "$__rb_failure" "$__rb_line" || return 0
   for __rb_code in \${__rb_others[@]+"\${__rb_others[@]}"}; do __rb_n pipe "$__rb_code" 0; done
-  __rb_choose "$__rb_last"
+  __rb_choose "$__rb_consequence"
   [[ $__rb_choice == 1 ]] || __rb_stop early "$__rb_failure" "$__rb_line"
   # Nothing follows, so an exit code that bash passes on needs no stop.
   ((__rb_status == __rb_failure)) || __rb_stop other "$__rb_failure" "$__rb_line"
   [[ \${__rb_step_is[job]} ]] || __rb_report other "$__rb_failure" "$__rb_line"
 }
 
-# Usage: __rb_negation LINE IS_LAST RULES RULE_OF_RESULT CODE…
+# Usage: __rb_negation LINE CONSEQUENCE RULES RULES_WITH_PIPEFAIL RULE_OF_RESULT CODE…
 __rb_negation() {
-  local __rb_result=$__rb_status __rb_codes=("\${@:5}")
+  local __rb_result=$__rb_status __rb_codes=("\${@:6}")
   __rb_status=\${__rb_codes[\${#__rb_codes[@]} - 1]}
-  __rb_after "$1" 0 "$3" "$3" "\${@:5}"
+  __rb_after "$1" "\${2//1/0}" "$3" "$4" "\${@:6}"
   __rb_status=$__rb_result
-  __rb_after "$1" "$2" "$4" "$4"
+  __rb_after "$1" "$2" "$5" "$5"
 }`;
 
-const substitutions = `
-# Usage: __rb_substitution LINE RULE. It prints the offset for the expansion of writeGuard.
-__rb_substitution() {
-  __rb_accepts "$2" "$__rb_status" 2>/dev/null || [[ $__rb_status == 141 ]] || __rb_record early "$__rb_status" "$1"
-  if [[ -e \${__rb_step_is[stop]} ]]; then builtin echo ${stopWord}/0; else builtin echo 0; fi
-}
-
-# Usage: __rb_enter LINE RULE. Nobody sees the exit code of a process substitution, so its own process judges that.
-__rb_enter() {
-  __rb_mark
-  builtin trap "{ __rb_check _ \\$? leave $1 $2 _ && [[ 1 ]]; } 2>/dev/null" EXIT
-}
-__rb_leave() { __rb_accepts "$2" "$__rb_status" || __rb_record early "$__rb_status" "$1"; }`;
-
 const steps = `
-__rb_check=__rb_check __rb_empty= __rb_success=('') __rb_steps_begun=(0)
-__rb_callers=() __rb_marks=() __rb_jobs=() __rb_evaluates=()
+__rb_check=__rb_check __rb_empty= __rb_success=('') __rb_steps_begun=(0) __rb_pipelines_begun=(0)
+__rb_callers=() __rb_marks=() __rb_jobs=() __rb_evaluates=() __rb_tries=() __rb_try_owners=()
 declare -A __rb_step_is=([running]= [stop]= [shift]=0 [line]= [open]= [trapped]= [job]= [waits]= [eval]=)
+__rb_step_is+=([judged]= [writer]= [token]= [parent]=)
 
 __rb_return() { return "$1"; }
 
@@ -215,7 +179,7 @@ __rb_return() { return "$1"; }
 __rb_begin() {
   __rb_step_is[running]=1 __rb_step_is[line]= __rb_step_is[open]= __rb_step_is[job]= __rb_step_is[trapped]= __rb_step_is[shift]=$1
   __rb_step_is[stop]=$__rb_d/stop-$BASHPID-$((++__rb_steps_begun[0]))
-  __rb_callers=() __rb_result=(1)
+  __rb_callers=() __rb_tries=() __rb_try_owners=() __rb_result=(1)
   (($2 == 0)) || __rb_step_is[waits]=1
   (($3 == 0)) || __rb_touch "$__rb_d/kills" || [[ 1 ]]
 }
@@ -246,9 +210,10 @@ export function defineChecks(mark: string): string {
     notify,
     dispatch,
     stopping,
-    messages,
+    ruleChecks,
     commands,
-    substitutions,
+    subshellChecks,
+    loopChecks,
     evalChecks,
     jobChecks,
   ];

@@ -1,6 +1,6 @@
 // Removes the traces of the checks from what bash has printed.
 import type { Observation } from '../../model/observation.ts';
-import { stopWord } from './checks.ts';
+import { stopWord } from './subshell-checks.ts';
 
 /** Matches `bash: line 12: __rb_empty: __rb_stopped/0: division by 0 …`, in any language. */
 const stopMessage = new RegExp(`(?:bash|main|environment): .*${stopWord}/0.*\\n`, 'g');

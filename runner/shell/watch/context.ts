@@ -4,46 +4,58 @@
 const tolerances = [
   /** Every failure stops the step. */
   'none',
-  /** Before `&&`, the command's own exit code 1 without a message is an answer. */
+  /** Before `&&`, a known question may say no. */
   'asked',
-  /** Such a "no" is an answer from any command inside, too. */
-  'no',
-  /** Any exit code without a message is an answer. */
-  'quiet',
+  /** Nobody sees the exit code, and any known question inside may say no. */
+  'unseen',
   /** The command stands after `!`, so it is meant to fail. */
   'negated',
-  /** A condition, `||` or `$?` sees the exit code. */
+  /** A condition or `||` sees the exit code, and handles an answer. */
+  'tested',
+  /** The step reads `$?`, which handles any exit code. */
   'handled',
-  /** A loop tries the command again, together with its substitutions. */
-  'retried',
-  /** The step goes on whatever fails, as before `|| true`. */
+  /** The step goes on whatever fails inside, as before `|| true`. */
   'waived',
 ] as const;
 
 export type Tolerance = (typeof tolerances)[number];
 
+/** What follows from a failure that is not tolerated. The shell knows each by its place here. */
+export const consequences = [
+  'stop',
+  /** Nothing runs after the failure, so its exit code is that of the step or of the job. */
+  'end',
+  /** It is in a loop's condition, and stops the step only if the loop ends. */
+  'retry',
+] as const;
+
+const purposes = [
+  'change',
+  /** A step that may change something gets a value or an answer here, so a writer may be cut off by its reader. */
+  'lookup',
+  'read-only',
+] as const;
+
 export interface Context {
   readonly tolerance: Tolerance;
-  readonly onlyReads: boolean;
-  /** Nothing runs after a failure here, so its exit code is that of the step or of the job. */
-  readonly isLast: boolean;
-  /** Messages go to a log or into the output, where they cannot be told from an answer. */
-  readonly hidesMessages: boolean;
+  readonly consequence: (typeof consequences)[number];
+  readonly purpose: (typeof purposes)[number];
 }
 
-/** A function takes the context of its call, so its body is prepared for all. The shell knows each by its place here. */
+/**
+ * A function takes the context of its call, so its body is prepared for all. The shell knows each by its place here, which
+ * must fit into one digit of base 64.
+ */
 export const allContexts: readonly Context[] = tolerances.flatMap((tolerance) =>
-  [false, true].flatMap((onlyReads) =>
-    [false, true].flatMap((isLast) =>
-      [false, true].map((hidesMessages) => ({ tolerance, onlyReads, isLast, hidesMessages })),
-    ),
+  consequences.flatMap((consequence) =>
+    purposes.map((purpose) => ({ tolerance, consequence, purpose })),
   ),
 );
 
-export function numberContext(context: Context): number {
-  const { tolerance, onlyReads, isLast, hidesMessages } = context;
-  const flags = 4 * Number(onlyReads) + 2 * Number(isLast) + Number(hidesMessages);
-  return 8 * tolerances.indexOf(tolerance) + flags;
+export function numberContext({ tolerance, consequence, purpose }: Context): number {
+  const row =
+    tolerances.indexOf(tolerance) * consequences.length + consequences.indexOf(consequence);
+  return row * purposes.length + purposes.indexOf(purpose);
 }
 
 export function tolerates({ tolerance }: Context, least: Tolerance): boolean {
@@ -54,24 +66,35 @@ export function atLeast(context: Context, tolerance: Tolerance): Context {
   return tolerates(context, tolerance) ? context : { ...context, tolerance };
 }
 
-/** Returns the context of a command whose failure leads to another command. */
-export function handledAs(context: Context, tolerance: Tolerance): Context {
-  return { ...atLeast(context, tolerance), isLast: false };
+export function notLast(context: Context): Context {
+  return context.consequence === 'end' ? { ...context, consequence: 'stop' } : context;
 }
 
-export function beforeAnd(context: Context): Context {
-  return atLeast(context, context.onlyReads ? 'quiet' : 'asked');
+export function asLookup(context: Context): Context {
+  return context.purpose === 'change' ? { ...context, purpose: 'lookup' } : context;
+}
+
+export function retried(context: Context): Context {
+  return { ...context, consequence: 'retry' };
+}
+
+/** Returns the context of a command whose failure leads to another command. */
+export function handledAs(context: Context, tolerance: Tolerance): Context {
+  return asLookup(notLast(atLeast(context, tolerance)));
 }
 
 /**
  * Returns the context of a command that others follow in its list. `rotate || exit` sees only the last command of
- * `rotate`, so an error of an earlier one must not lead to a change.
+ * `rotate`, so the failure of an earlier one must not lead to a change. `othersOnlyAsk` says that none of them is one.
  */
-export function beforeOthers(context: Context): Context {
-  const { tolerance, onlyReads } = context;
-  if (onlyReads || tolerance === 'waived' || tolerance === 'no')
-    return { ...context, isLast: false };
-  return { ...context, tolerance: tolerates(context, 'quiet') ? 'quiet' : 'none', isLast: false };
+export function beforeOthers(context: Context, othersOnlyAsk = false): Context {
+  const { tolerance, consequence, purpose } = context;
+  const isRetried = consequence === 'retry' && (othersOnlyAsk || purpose === 'read-only');
+  return {
+    tolerance: tolerance === 'waived' || tolerance === 'unseen' ? tolerance : 'none',
+    consequence: isRetried ? 'retry' : 'stop',
+    purpose,
+  };
 }
 
 /**
@@ -79,18 +102,20 @@ export function beforeOthers(context: Context): Context {
  * sees its failure. `feedsQuestion` says that its output goes to a command such as `test`, which changes nothing.
  */
 export function discarded(context: Context, feedsQuestion: boolean): Context {
-  const chooseTolerance = (): Tolerance => {
-    if (tolerates(context, 'retried')) return context.tolerance;
-    const isHarmless = context.onlyReads || feedsQuestion;
-    if (tolerates(context, 'quiet')) return isHarmless ? 'quiet' : 'no';
-    if (context.onlyReads || context.tolerance === 'no') return 'no';
-    return feedsQuestion && context.tolerance === 'asked' ? 'no' : 'none';
-  };
-  return { ...context, tolerance: chooseTolerance(), isLast: false };
+  if (context.tolerance === 'waived') return notLast(context);
+  const isInTest = tolerates(context, feedsQuestion ? 'asked' : 'unseen');
+  if (isInTest || context.purpose === 'read-only')
+    return asLookup(notLast({ ...context, tolerance: 'unseen' }));
+  return notLast({ ...context, tolerance: 'none' });
+}
+
+/** Returns the context of the commands in `NAME=$(…)`, which gives the assignment its exit code. */
+export function assigned(context: Context): Context {
+  return context.purpose === 'read-only' ? atLeast(context, 'unseen') : asLookup(context);
 }
 
 /** Returns the context of a command before `&`. A job's exit code is judged when the job is collected. */
 export function inJob(context: Context): Context {
   const tolerance = context.tolerance === 'waived' ? 'waived' : 'none';
-  return { ...context, tolerance, isLast: true };
+  return { ...context, tolerance, consequence: 'end' };
 }

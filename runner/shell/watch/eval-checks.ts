@@ -13,7 +13,7 @@ const evalTrap = [
 ].join('; ');
 
 export const evalChecks = `
-# Usage: __rb_begin_eval LINE IS_LAST IS_STRICT ERR_TRAP_OF_PAGE
+# Usage: __rb_begin_eval LINE CONSEQUENCE IS_STRICT ERR_TRAP_OF_PAGE
 __rb_begin_eval() {
   __rb_choose "$3"
   [[ $__rb_choice == 1 && -z $4 ]] || return 0

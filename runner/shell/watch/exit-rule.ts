@@ -1,89 +1,96 @@
 // Says which exit codes of a command let its step go on. All functions are pure.
-import type { CommandNode, SyntaxNode } from 'unbash';
-import { listAnsweringCodes } from '../../model/exit-code.ts';
+import type { Command, CommandNode, SyntaxNode } from 'unbash';
+import { type ExitSource, findExitSource, findLastSource } from '../../page/bash/exit-source.ts';
 import {
   findAssignedValue,
-  hideSubstitutions,
-  listMembers,
   listNodes,
-  listRedirections,
+  listWatchable,
   nameCommand,
   type Substitution,
   withoutRedirections,
 } from '../../page/bash/tree.ts';
-import { atLeast, type Context, tolerates } from './context.ts';
+import { type Context, tolerates } from './context.ts';
 
-/** The letters by which the shell knows each set of exit codes. All of them have 0. */
+/**
+ * The letters by which the shell knows each set of exit codes. All of them have 0. A capital also accepts any code of a
+ * writer whose reader has gone.
+ */
 export const accepts = {
   nothing: 'z',
-  /** The codes with which the program is documented to say "no". */
-  documented: 'd',
-  /** Exit code 1, if nothing was printed on standard error. */
-  quietNo: 'n',
-  /** Any code that a program returns by itself, if nothing was printed on standard error. */
-  quietCode: 'q',
-  /** Any code that a program returns by itself. */
-  ownCode: 'o',
+  /** The codes with which a known question says no. */
+  answer: 'd',
+  /** The same, but an ambiguous one only if nothing was printed on standard error. */
+  quietAnswer: 'q',
+  /** The 1 of `read` at the end of an input, if it has been given one. */
+  endOfInput: 'r',
+  /** Any code below 126. */
+  ownCode: 'n',
+  /** Any code but 126 and 127, which say that the program could not be started. */
+  started: 'o',
+  /** Nor 255, with which ssh says that it could not connect. */
+  connected: 's',
   /** Any code of a compound command whose body has run, because the checks in there have judged it. */
-  judgedInside: 'i',
+  judgedInside: 'j',
   anything: 'a',
 } as const;
 
-type Accepted = (typeof accepts)[keyof typeof accepts];
-
-export interface Traits {
-  /** The codes with which a program in the command says "no", such as 1 of `grep`. */
-  readonly answers: readonly number[];
-  /** That program is the command itself, so these codes cannot be errors of `sudo`, `ssh` or a redirection. */
-  readonly isDirect: boolean;
+export interface Traits extends Pick<ExitSource, 'answers' | 'ambiguous'> {
   /**
-   * `test`: a test of the shell. `counter`: it ends with 1 when all is well, as `((n++))` and `read` at the end of a
-   * file do. `compound`: it only passes on the exit code of a command inside.
+   * `counter`: it ends with 1 when all is well, as `((n++))` and `grep -c` do. `read`: so does it at the end of its
+   * input. `prompt`: a `read` that asks a person. `compound`: it only passes on the exit code of a command inside.
    */
-  readonly kind: 'program' | 'test' | 'counter' | 'compound';
-  /** A compound command may end its subshell with an exit code that no check inside has seen. */
-  readonly mayExit?: boolean;
+  readonly kind: 'program' | 'remote' | 'counter' | 'read' | 'prompt' | 'compound';
+  /** It ends with a known question, although that may be inside a subshell. */
+  readonly isQuestion: boolean;
+  /** For `read`: neither a pipe nor a redirection of its own gives it an input. */
+  readonly inheritsInput?: boolean;
+  /** The offset of a subshell, whose own process says whether its exit code has been judged. */
+  readonly subshell?: number;
 }
 
+const program: Traits = { kind: 'program', isQuestion: false, answers: [], ambiguous: [] };
+const counter: Traits = { kind: 'counter', isQuestion: false, answers: [1], ambiguous: [1] };
+
 /** `hasChecksInside` says that a simple command runs code with checks, as `eval` may. */
-export function describeCommand(node: CommandNode, code: string, hasChecksInside = false): Traits {
+export function describeCommand(node: CommandNode, hasChecksInside = false): Traits {
   const value = findAssignedValue(node);
-  if (value !== undefined) return describeSubstitution(value, code);
-  const kind = hasChecksInside ? 'compound' : findKind(node);
-  if (kind === 'test') return { kind, answers: [1], isDirect: true };
-  const opensFile = listRedirections(node).some(
-    (each) => each.type === 'Redirect' && !/^(?:\/dev\/null|[\d-])$/.test(each.target?.value ?? ''),
-  );
-  const isDirect = !opensFile && listAnsweringCodes(`${nameCommand(node)} `).length > 0;
-  const answers = listAnsweringCodes(hideSubstitutions(node, code));
-  return { kind, answers, isDirect, mayExit: kind === 'compound' && mayExit(node) };
+  if (value !== undefined) return describeSubstitution(value);
+  const inner = withoutRedirections(node);
+  if (inner.type === 'Subshell') {
+    const isQuestion = findLastSource(inner.body.commands).answers.length > 0;
+    return { ...program, isQuestion, subshell: inner.pos };
+  }
+  if (inner.type === 'Command' && nameCommand(inner) === 'read') return describeRead(inner);
+  if (nameCommand(inner) === 'let') return counter;
+  if (inner.type === 'ArithmeticCommand' && listNodes(inner).some(isArithmeticAssignment))
+    return counter;
+  const isSimple = /^(?:Command|TestCommand|ArithmeticCommand)$/.test(inner.type);
+  if (!isSimple || hasChecksInside) return { ...program, kind: 'compound' };
+  return describeSource(findExitSource(node));
 }
 
 /** A substitution ends with the exit code of its last command. */
-export function describeSubstitution({ script, text }: Substitution, code: string): Traits {
-  const last = script?.source === undefined ? script?.commands.at(-1)?.command : undefined;
-  const unknown = { kind: 'program', answers: listAnsweringCodes(text), isDirect: false } as const;
-  if (script === undefined || last === undefined || mayExit(script)) return unknown;
-  if (last.type !== 'AndOr') return describeCommand(listMembers(last).at(-1) as CommandNode, code);
-  return { ...unknown, kind: 'compound' };
+export function describeSubstitution(substitution: Substitution): Traits {
+  const last = describeSource(findLastSource(substitution.script?.commands ?? []));
+  if (listWatchable(substitution).length === 0) return last;
+  return { ...program, isQuestion: last.isQuestion, subshell: substitution.pos };
 }
 
-function findKind(node: CommandNode): Traits['kind'] {
-  const inner = withoutRedirections(node);
-  const isPlain = listRedirections(node).length === 0;
-  switch (inner.type) {
-    case 'Command':
-      if (/^(?:read|let)$/.test(nameCommand(inner))) return 'counter';
-      return isPlain && /^(?:test|\[)$/.test(nameCommand(inner)) ? 'test' : 'program';
-    case 'ArithmeticCommand':
-      return listNodes(inner).some(isArithmeticAssignment) ? 'counter' : 'test';
-    case 'TestCommand':
-      return 'test';
-    case 'Subshell':
-      return 'program';
-    default:
-      return 'compound';
-  }
+function describeSource({ name, args, answers, ambiguous, wrappers }: ExitSource): Traits {
+  const traits = { ...program, isQuestion: answers.length > 0, answers, ambiguous };
+  if (/grep$/.test(name) && args.some((each) => /^(?:-[a-zA-Z]*c[a-zA-Z]*|--count)$/.test(each)))
+    return { ...traits, kind: 'counter' };
+  // A program that only a variable names, as in `$SSH db1 reboot`, may be ssh too.
+  const isRemote = [...wrappers, name].some((each) => /^(?:ssh|scp|sftp|rsync|\$.*)$/s.test(each));
+  return isRemote ? { ...traits, kind: 'remote' } : traits;
+}
+
+function describeRead({ args, redirects }: Command): Traits {
+  const hasOption = (option: RegExp) => args.some(({ text }) => option.test(text));
+  const hasInput =
+    hasOption(/^-[ers]*u/) || redirects.some(({ operator }) => operator.startsWith('<'));
+  const kind = hasOption(/^-[er]*[ps]/) && !hasInput ? 'prompt' : 'read';
+  return { ...counter, kind, inheritsInput: !hasInput };
 }
 
 function isArithmeticAssignment(node: SyntaxNode): boolean {
@@ -91,19 +98,33 @@ function isArithmeticAssignment(node: SyntaxNode): boolean {
   return isOperation && /^(?:\+\+|--|(?:[-+*/%&^|]|<<|>>)?=)$/.test(node.operator);
 }
 
-function mayExit(node: SyntaxNode): boolean {
-  return listNodes(node).some((each) => /^(?:exit|return|exec)$/.test(nameCommand(each)));
+export function chooseAccepted(traits: Traits, context: Context): string {
+  if (tolerates(context, 'handled')) return accepts.anything;
+  const letter = tolerates(context, 'tested')
+    ? chooseInTest(traits)
+    : chooseOutsideTest(traits, context);
+  return context.purpose === 'change' ? letter : letter.toUpperCase();
 }
 
-/** `isInSubshell`: the command runs in a process of its own, so the shell cannot see which checks have run in it. */
-export function chooseAccepted(traits: Traits, given: Context, isInSubshell: boolean): Accepted {
-  const { kind, answers } = traits;
-  if (tolerates(given, 'handled')) return accepts.anything;
-  if (kind === 'compound' && !isInSubshell) return accepts.judgedInside;
-  if (kind === 'counter' && !tolerates(given, 'quiet')) return accepts.quietNo;
-  const context = kind === 'compound' && !traits.mayExit ? atLeast(given, 'quiet') : given;
+function chooseInTest({ kind, isQuestion, answers, inheritsInput }: Traits): string {
+  if (kind === 'prompt' && inheritsInput) return accepts.endOfInput;
+  if (isQuestion && answers.length > 0) return accepts.answer;
+  return kind === 'remote' ? accepts.connected : accepts.started;
+}
+
+function chooseOutsideTest({ kind, answers, inheritsInput }: Traits, context: Context): string {
+  if (kind === 'compound') return accepts.judgedInside;
+  if (inheritsInput) return accepts.endOfInput;
+  if (kind === 'counter' || kind === 'read' || kind === 'prompt') return accepts.quietAnswer;
   if (context.tolerance === 'none') return accepts.nothing;
-  if (context.tolerance === 'negated' && answers.length === 0) return accepts.ownCode;
-  if (kind === 'test' || context.hidesMessages) return accepts.documented;
-  return !tolerates(context, 'quiet') && answers.length === 0 ? accepts.quietNo : accepts.quietCode;
+  return context.tolerance === 'negated' && answers.length === 0
+    ? accepts.ownCode
+    : accepts.quietAnswer;
+}
+
+/** Returns whether the check after the command may ask if it has printed a message. */
+export function looksAtMessages(traits: Traits, context: Context): boolean {
+  if (traits.ambiguous.length === 0) return false;
+  const letter = chooseAccepted(traits, context).toLowerCase();
+  return letter === accepts.quietAnswer || letter === accepts.endOfInput;
 }

@@ -6,11 +6,15 @@ import {
   type AndOr,
   type Command,
   type CommandNode,
+  type If,
   type PipelineNode,
   parse,
   type Statement,
+  type Subshell,
   type SyntaxNode,
+  type While,
 } from 'unbash';
+import { findExitSource } from '../../page/bash/exit-source.ts';
 import {
   beginsByReading,
   findAssignedValue,
@@ -19,6 +23,7 @@ import {
   listNodes,
   listRedirections,
   listSubstitutions,
+  listWatchable,
   nameCommand,
   type Substitution,
   withoutRedirections,
@@ -28,27 +33,41 @@ import {
   type Contexts,
   writeCall,
   writeChoice,
+  writeConsequence,
   writeContexts,
   writeFlag,
   writeGuard,
   writeRule,
 } from './calls.ts';
 import type { WatchedCode } from './checks.ts';
-import { allContexts, beforeOthers, type Context, discarded, handledAs, inJob } from './context.ts';
-import { chooseAccepted, describeCommand, describeSubstitution } from './exit-rule.ts';
+import {
+  allContexts,
+  asLookup,
+  assigned,
+  beforeOthers,
+  type Context,
+  discarded,
+  handledAs,
+  inJob,
+  retried,
+} from './context.ts';
+import { accepts, describeCommand, describeSubstitution } from './exit-rule.ts';
+import { type Insertion, writeInsertions } from './insertions.ts';
 import {
   findQuotedScript,
   type PipelineChecks,
   planChecks,
   type StepFacts,
 } from './pipeline-checks.ts';
-
 import {
+  type Attempt,
   type CodePosition,
   change,
+  findAttempt,
   inChain,
+  inCondition,
+  leadsToBreak,
   placeStatements,
-  redirect,
   takesPlaceOfJob,
 } from './place.ts';
 
@@ -65,10 +84,17 @@ export function insertChecks(text: string, facts: StepFacts, context: Context): 
   return {
     code: watcher.write(),
     waits: nodes.some(asksAboutJobs),
-    kills: nodes.some(
-      (node) => node.type === 'Word' && /(?:^|\/)(?:p?kill|killall)$/.test(node.value),
-    ),
+    kills: nodes.some(sendsSignal),
   };
+}
+
+/** Returns whether the command is `kill` or one of its kind, or sets a trap that has one. */
+function sendsSignal(node: SyntaxNode): boolean {
+  if (node.type !== 'Command') return false;
+  const { name, args } = findExitSource(node);
+  if (name === 'trap' || name === 'eval')
+    return args.some((code) => listNodes(parse(code)).some(sendsSignal));
+  return /^(?:p?kill|killall)$/.test(name) && !args.includes('-0');
 }
 
 /** Returns whether the code may handle the failure of a job later, or would notice that a check has collected one. */
@@ -78,19 +104,8 @@ function asksAboutJobs(node: SyntaxNode): boolean {
   return nameCommand(node) === 'jobs' || (nameCommand(node) === 'wait' && node.args.length > 0);
 }
 
-/** Returns the statements of a substitution, unless checks between them would change what it does. */
-function listWatchable({ script }: Substitution): readonly Statement[] {
-  // With backslashes, the text in backticks is not what bash runs.
-  if (script === undefined || script.source !== undefined) return [];
-  // `$(<file)` prints its file only if it stands alone.
-  const [first, second] = script.commands.map(({ command }) => command);
-  const isFile =
-    first?.type === 'Command' && first.name === undefined && first.redirects.length > 0;
-  return isFile && second === undefined ? [] : script.commands;
-}
-
 class Watcher {
-  readonly #insertions: { readonly at: number; readonly text: string }[] = [];
+  readonly #insertions: Insertion[] = [];
   readonly #code: string;
   readonly #facts: StepFacts;
 
@@ -99,15 +114,8 @@ class Watcher {
     this.#facts = facts;
   }
 
-  /** Returns the code with the checks. Those at one place keep the order in which they were inserted. */
   write(): string {
-    let result = '';
-    let done = 0;
-    for (const { at, text } of this.#insertions.toSorted((one, other) => one.at - other.at)) {
-      result += this.#code.slice(done, at) + text;
-      done = at;
-    }
-    return result + this.#code.slice(done);
+    return writeInsertions(this.#code, this.#insertions);
   }
 
   /** Bash parses the step line by line, and goes on with the next after a stop. So each line begins with a check. */
@@ -144,7 +152,7 @@ class Watcher {
   #job({ command, pos, end }: Statement, place: CodePosition): void {
     const contexts = place.contexts.map(inJob);
     const job = { contexts, keepsStatus: false, endsJob: true };
-    const before = writeCall('before', writeContexts(contexts), 1);
+    const before = writeCall('before', writeContexts(contexts), 0);
     this.#insert(pos, `${before}; ${writeCall('before_job')}; `);
     if (command.type === 'AndOr') this.#chain(command, job);
     else this.#members(command, job);
@@ -159,7 +167,7 @@ class Watcher {
     const members = listMembers(node);
     for (const member of members.slice(0, -1)) {
       const contexts = job.contexts.map((context) => discarded(context, false));
-      this.#insert(member.pos, '{ ');
+      this.#insert(member.pos, `{ ${writeCall('become_writer')}; `);
       this.#pipeline(member, { contexts, keepsStatus: false });
       this.#insert(member.end, '; }');
     }
@@ -177,67 +185,95 @@ class Watcher {
         continue;
       }
       this.#insert(operand.pos, '{ ');
-      this.#pipeline(operand, {
+      const position = {
         contexts: place.contexts.map((context) => inChain(node, index, context)),
         keepsStatus: place.keepsStatus || later.some((each) => beginsByReading('PIPESTATUS', each)),
-      });
+      };
+      const watch = (given: CodePosition) => this.#pipeline(operand, given);
+      if (leadsToBreak(node, index) && !beginsByReading('PIPESTATUS', operand))
+        this.#attempt({ pos: operand.pos, end: operand.end, endsOnSuccess: true }, position, watch);
+      else watch(position);
       this.#insert(operand.end, '; }');
     }
   }
 
+  /** Puts checks around a loop's condition, between which an error counts only if it ends the loop. */
+  #attempt(
+    { pos, end, endsOnSuccess }: Attempt,
+    place: CodePosition,
+    watch: (place: CodePosition) => void,
+  ): void {
+    if (place.keepsStatus) {
+      watch(place);
+      return;
+    }
+    const consequence = writeConsequence(place.contexts);
+    this.#insert(pos, `${writeCall('before_try', pos)}; `);
+    watch(change(place, retried));
+    this.#insert(end, `; ${writeCall('after_try', pos, consequence, Number(endsOnSuccess))}`);
+  }
+
   #pipeline(node: PipelineNode, place: CodePosition): void {
-    const { before, after, inside } = this.#plan(node, place);
+    const { before, after, members } = this.#plan(node, place);
     if (before !== undefined && !beginsByReading('PIPESTATUS', node))
       this.#insert(node.pos, `${before}; `);
-    const members = listMembers(node);
     const isAlone = members.length === 1 && !isNegated(node);
-    for (const [index, member] of members.entries()) {
+    for (const [index, member] of listMembers(node).entries()) {
+      const { inside = [], own } = members[index] ?? {};
       // In a substitution, bash 5.2 drops the first semicolon after a here-document, wherever that is. So one follows it.
       const needsSemicolon =
         index < members.length - 1 &&
         listRedirections(member).some(({ type }) => type === 'HereDoc');
-      if (needsSemicolon) this.#insert(member.pos, '{ ');
+      const last = own?.after ?? (needsSemicolon ? writeCall('follow_stop') : undefined);
+      if (last !== undefined) this.#insert(member.pos, own ? `{ ${own.before}; ` : '{ ');
       this.#command(member, {
-        contexts: inside[index] ?? [],
+        contexts: inside,
         keepsStatus: place.keepsStatus && isAlone,
         endsJob: place.endsJob === true && isAlone,
       });
-      if (needsSemicolon) this.#insert(member.end, `; ${writeCall('follow_stop')}; }`);
+      if (last !== undefined) this.#insert(member.end, `; ${last}; }`);
     }
     if (!place.keepsStatus && !takesPlaceOfJob(node, place)) this.#insert(node.end, `; ${after}`);
   }
 
   #command(node: CommandNode, place: CodePosition): void {
-    const { kind, answers } = describeCommand(node, this.#code);
-    const isQuestion =
-      kind === 'test' || node.type === 'Case' || (node.type === 'Command' && answers.length > 0);
-    const unseen = place.contexts.map((context) => discarded(context, isQuestion));
-    const assigned = findAssignedValue(node);
+    const inner = withoutRedirections(node);
     // Bash 4 cannot parse a check in the head of `for ((…))`, where an empty value is an error anyway.
-    const isArithmetic = withoutRedirections(node).type === 'ArithmeticFor';
-    for (const substitution of isArithmetic ? [] : listSubstitutions(node)) {
-      if (substitution !== assigned) this.#guard(substitution, unseen);
-      const contexts = substitution === assigned ? place.contexts : unseen;
-      this.#list(listWatchable(substitution), { contexts, keepsStatus: false });
+    const substitutions = inner.type === 'ArithmeticFor' ? [] : listSubstitutions(node);
+    for (const substitution of substitutions) {
+      const isValue = substitution === findAssignedValue(node);
+      const feedsQuestion = inner.type === 'Case' || findExitSource(node).answers.length > 0;
+      const contexts = place.contexts.map((context) =>
+        isValue ? assigned(context) : asLookup(discarded(context, feedsQuestion)),
+      );
+      if (!isValue) this.#guard(substitution, contexts);
+      const statements = listWatchable(substitution);
+      this.#list(statements, { contexts, keepsStatus: false });
+      this.#vouch(statements, substitution.pos, accepts.anything);
     }
-    this.#bodies(withoutRedirections(node), redirect(place, node));
+    this.#bodies(inner, place);
+  }
+
+  /** A subshell that reaches its end passes on an exit code that has been judged. After `exit` or `${UNSET:?}`, it does not. */
+  #vouch(statements: readonly Statement[], subshell: number, accepted: string): void {
+    const last = statements.at(-1);
+    if (last === undefined || last.background || accepted === accepts.nothing) return;
+    this.#insert(last.command.end, `; ${writeCall('vouch', subshell, `${accepted}:`)}`);
   }
 
   /** Judges the exit code of a substitution, which bash would discard. */
   #guard(substitution: Substitution, contexts: Contexts): void {
     const first = substitution.script?.commands[0];
     if (first === undefined) return;
-    const traits = describeSubstitution(substitution, this.#code);
-    const accepted = writeChoice(contexts, (context) => chooseAccepted(traits, context, true));
-    const rule = writeRule(accepted, traits);
-    const line = this.#findLine(substitution.pos);
+    const rule = writeRule(describeSubstitution(substitution), contexts);
+    const [line, consequence] = [this.#findLine(substitution.pos), writeConsequence(contexts)];
     if (substitution.type === 'ProcessSubstitution')
-      this.#insert(first.pos, `${writeCall('enter', line, rule)}; `);
-    else this.#insert(substitution.end, writeGuard(line, rule));
+      this.#insert(first.pos, `${writeCall('enter', line, consequence, rule)}; `);
+    else this.#insert(substitution.end, writeGuard(line, consequence, rule));
   }
 
   #bodies(node: ReturnType<typeof withoutRedirections>, place: CodePosition): void {
-    const repeated = { ...change(place, beforeOthers), endsJob: false };
+    const repeated = { ...change(place, (each) => beforeOthers(each)), endsJob: false };
     switch (node.type) {
       case 'Command':
         this.#evaluation(node, place);
@@ -247,24 +283,14 @@ class Watcher {
           this.#command(node.body, { contexts: allContexts, keepsStatus: false });
         return;
       case 'If':
-        for (const { clause, then } of [node, ...node.elif]) {
-          this.#condition(
-            clause.commands,
-            node,
-            change(place, (each) => handledAs(each, 'handled')),
-          );
-          this.#list(then.commands, { ...place, endsJob: false });
-        }
-        this.#list(node.else?.commands ?? [], { ...place, endsJob: false });
+        this.#branches(node, place);
         return;
-      case 'While':
-        this.#condition(
-          node.clause.commands,
-          node,
-          change(place, (each) => handledAs(each, 'retried')),
-        );
+      case 'While': {
+        const tested = change(place, (each) => handledAs(each, 'tested'));
+        this.#condition(node.clause.commands, node, tested);
         this.#list(node.body.commands, repeated);
         return;
+      }
       case 'Case':
         for (const { body, terminator = ';;' } of node.items)
           this.#list(body.commands, terminator === ';;' ? { ...place, endsJob: false } : repeated);
@@ -278,21 +304,39 @@ class Watcher {
         this.#list(node.body.commands, place);
         return;
       case 'Subshell':
-        this.#list(node.body.commands, { ...place, keepsStatus: false });
+        this.#subshell(node, place);
         return;
       default:
     }
   }
 
-  #condition(
-    statements: readonly Statement[],
-    owner: CommandNode,
-    { contexts, keepsStatus }: CodePosition,
-  ): void {
+  /** As with a function, a no that ends a subshell is a failure unless the step tests the subshell. */
+  #subshell({ body, pos }: Subshell, place: CodePosition): void {
+    this.#list(body.commands, { ...place, keepsStatus: false });
+    const accepted = writeChoice(place.contexts, ({ tolerance }) =>
+      tolerance === 'none' ? accepts.nothing : accepts.anything,
+    );
+    if (!place.endsJob) this.#vouch(body.commands, pos, accepted);
+  }
+
+  #branches(node: If, place: CodePosition): void {
+    for (const [index, { clause, then }] of [node, ...node.elif].entries()) {
+      const tested = change(place, (each) => inCondition(node, index === node.elif.length, each));
+      this.#condition(clause.commands, node, tested);
+      this.#list(then.commands, { ...place, endsJob: false });
+    }
+    this.#list(node.else?.commands ?? [], { ...place, endsJob: false });
+  }
+
+  #condition(statements: readonly Statement[], owner: If | While, place: CodePosition): void {
     const isRead = listNodes(owner).some(
       (node) => node.type === 'CompoundList' && beginsByReading('PIPESTATUS', node.commands[0]),
     );
-    this.#list(statements, { contexts, keepsStatus: keepsStatus || isRead });
+    const position = { contexts: place.contexts, keepsStatus: place.keepsStatus || isRead };
+    const watch = (given: CodePosition) => this.#list(statements, given);
+    const attempt = findAttempt(owner);
+    if (attempt === undefined) watch(position);
+    else this.#attempt(attempt, position, watch);
   }
 
   /** Text in single quotes can get checks where it stands, because they have no such quote. */
@@ -309,9 +353,9 @@ class Watcher {
     for (const { at, text } of inner.#insertions) this.#insert(quoted.pos + at, text);
   }
 
-  #plan(node: PipelineNode, { contexts }: CodePosition): PipelineChecks {
+  #plan(node: PipelineNode, place: CodePosition): PipelineChecks {
     const facts = { ...this.#facts, line: this.#findLine(node.pos) };
-    return planChecks(node, this.#code, contexts, facts);
+    return planChecks(node, place, facts);
   }
 
   #findLine(at: number): number {

@@ -52,7 +52,7 @@ __rb_before_wait() {
   __rb_follow_stop
 }
 
-# Usage: __rb_after_wait LINE IS_LAST RULE IS_WATCHED LAST_ARGUMENT PROCESS…
+# Usage: __rb_after_wait LINE CONSEQUENCE RULE IS_WATCHED LAST_ARGUMENT PROCESS…
 # The exit code of wait is that of one job, which the page may handle. Bash discards those of the others.
 __rb_after_wait() {
   local __rb_job __rb_named __rb_is_known=

@@ -8,7 +8,7 @@ import {
   parse,
 } from 'unbash';
 import {
-  findAssignedValue,
+  beginsByReading,
   isNegated,
   listMembers,
   listNodes,
@@ -21,13 +21,20 @@ import {
   pipeStatus,
   writeCall,
   writeChoice,
+  writeConsequence,
   writeContexts,
   writeFlag,
   writeRule,
 } from './calls.ts';
-import { atLeast, type Context, discarded, handledAs, tolerates } from './context.ts';
-import { accepts, chooseAccepted, describeCommand, type Traits } from './exit-rule.ts';
-import { hideMessages } from './redirections.ts';
+import { atLeast, type Context, discarded, handledAs, notLast } from './context.ts';
+import {
+  accepts,
+  describeCommand,
+  describeSubstitution,
+  looksAtMessages,
+  type Traits,
+} from './exit-rule.ts';
+import { type CodePosition, isInert } from './place.ts';
 
 export interface StepFacts {
   /** The line of the page in which the code begins. */
@@ -42,100 +49,127 @@ export interface PipelineChecks {
   /** Absent if the command needs none. */
   readonly before: string | undefined;
   readonly after: string;
-  /** For each command of the pipeline, the contexts of the code inside it. */
-  readonly inside: readonly Contexts[];
+  /** One for each command of the pipeline. */
+  readonly members: readonly MemberChecks[];
 }
 
-interface Member {
-  readonly traits: Traits;
-  readonly isInSubshell: boolean;
-  readonly hidesMessages: (context: Context) => boolean;
-  /** Returns the context by which its exit code is judged. */
-  readonly place: (context: Context, hasPipelineFailed: boolean) => Context;
+export interface MemberChecks {
+  /** The contexts of the code inside it. */
+  readonly inside: Contexts;
+  /** The checks in its own process, if it needs any. */
+  readonly own?: { readonly before: string; readonly after: string };
+}
+
+interface Member extends MemberChecks {
+  readonly rule: string;
+  readonly ruleWithPipefail: string;
+  readonly looksAtMessages: boolean;
 }
 
 export function planChecks(
   node: PipelineNode,
-  code: string,
-  contexts: Contexts,
+  position: CodePosition,
   facts: StepFacts,
 ): PipelineChecks {
-  const members = listMembers(node).map((_, index) => describeMember(node, index, code, facts));
-  const own = isNegated(node) ? contexts.map((each) => handledAs(each, 'negated')) : contexts;
-  const writeRules = (hasFailed: boolean): string =>
-    members.map((member) => writeMemberRule(member, own, hasFailed)).join();
-  const [ifPassed, ifFailed] = [writeRules(false), writeRules(true)];
-
-  // A function does not know its place in the pipeline, so it gets the most lenient one. Its exit code is judged here.
-  const callee = own.map((context) => ({
-    ...members.reduce((most, { place }) => atLeast(most, place(context, true).tolerance), context),
-    hidesMessages: members.some(({ hidesMessages }) => hidesMessages(context)),
-  }));
-  const needsMark =
-    listMembers(node).some((member) => listSubstitutions(member).length > 0) ||
-    [accepts.quietNo, accepts.quietCode].some((letter) => (ifPassed + ifFailed).includes(letter));
-  const isLast = writeFlag(contexts, (context) => context.isLast);
-  const checks = {
-    before: writeCall('before', writeContexts(callee), Number(needsMark)),
-    after: writeCall('after', facts.line, isLast, ifPassed, ifFailed, pipeStatus),
-    inside: members.map(({ place }) => own.map((context) => place(context, true))),
-  };
+  const { contexts } = position;
+  const tested = isNegated(node) ? contexts.map((each) => handledAs(each, 'negated')) : contexts;
+  const members = listMembers(node).map((_, index) =>
+    planMember(node, index, { ...position, contexts: tested }, facts),
+  );
+  const rule = members.map((member) => member.rule).join();
+  const rules = [rule, members.map((member) => member.ruleWithPipefail).join()];
+  const consequence = writeConsequence(contexts);
+  const needsMark = members.some((member) => member.looksAtMessages);
+  const before = writeCall(
+    'before',
+    writeContexts(members.at(-1)?.inside ?? []),
+    Number(needsMark),
+  );
+  const after = writeCall('after', facts.line, consequence, ...rules, pipeStatus);
 
   if (isNegated(node)) {
-    const answer = writeChoice(contexts, ({ tolerance }) =>
+    const result = writeChoice(contexts, ({ tolerance }) =>
       tolerance === 'none' ? accepts.nothing : accepts.anything,
     );
-    const after = writeCall('negation', facts.line, isLast, ifFailed, `${answer}:`, pipeStatus);
-    return { ...checks, after };
+    const words = [facts.line, consequence, ...rules, `${result}:`, pipeStatus];
+    return { before, after: writeCall('negation', ...words), members };
   }
-  if (!needsMark && isInert(node)) return { ...checks, before: undefined };
-  if (node.type !== 'Command') return checks;
-  return { ...checks, ...planBuiltin(node, checks.before, { contexts, rule: ifFailed }, facts) };
+  if (!needsMark && isInert(node)) return { before: undefined, after, members };
+  if (node.type !== 'Command') return { before, after, members };
+  return { before, after, members, ...planBuiltin(node, before, { contexts, rule }, facts) };
 }
 
-/** Returns whether the command calls no function and changes nothing outside the shell. A loop may run it very often. */
-function isInert(node: PipelineNode): boolean {
-  if (node.type === 'TestCommand' || node.type === 'ArithmeticCommand') return true;
-  const isBuiltin = /^(?:|\[|test|:|true|echo|printf|read|local|shift|break|continue)$/;
-  return (
-    node.type === 'Command' && node.redirects.length === 0 && isBuiltin.test(nameCommand(node))
-  );
-}
-
-function describeMember(node: PipelineNode, index: number, code: string, facts: StepFacts): Member {
+function planMember(
+  node: PipelineNode,
+  index: number,
+  { contexts, keepsStatus }: CodePosition,
+  facts: StepFacts,
+): Member {
   const commands = listMembers(node);
   const command = commands[index] as CommandNode;
-  const traits = describeCommand(command, code, findQuotedScript(command) !== undefined);
-  const isAssignment = findAssignedValue(command) !== undefined;
-  const isMerged = node.type === 'Pipeline' && node.operators[index] === '|&';
+  const described = describeCommand(command, findQuotedScript(command) !== undefined);
+  const traits = index === 0 ? described : { ...described, inheritsInput: false };
+  const isWriter = index < commands.length - 1;
+  const feedsQuestion = isWriter && describeCommand(commands.at(-1) as CommandNode).isQuestion;
 
-  const placeLast = (context: Context): Context => {
-    const isAsked = facts.hasTable && traits.answers.length > 0 && !context.isLast;
-    return isAsked || (isAssignment && context.onlyReads) ? atLeast(context, 'no') : context;
+  const place = (context: Context, hasPipefail: boolean): Context => {
+    const isForJudge = facts.acceptsFailure && context.consequence === 'end';
+    if (isForJudge) return isWriter ? notLast(context) : context;
+    if (isWriter && keepsStatus) return notLast(context);
+    const unseen = isWriter ? discarded(context, feedsQuestion) : context;
+    const seen = hasPipefail ? atLeast(unseen, context.tolerance) : unseen;
+    return facts.hasTable && traits.isQuestion ? atLeast(seen, 'asked') : seen;
   };
-  const placeBeforePipe = (context: Context, hasPipelineFailed: boolean): Context => {
-    const isSeen = hasPipelineFailed && tolerates(context, 'handled');
-    const isForJudge = facts.acceptsFailure && context.isLast;
-    if (isSeen || isForJudge) return { ...context, isLast: false };
-    const feedsQuestion = describeCommand(commands.at(-1) as CommandNode, code).answers.length > 0;
-    return placeLast(discarded(context, feedsQuestion));
+  const inside = contexts.map((context) => place(context, false));
+  const withPipefail = contexts.map((context) => place(context, true));
+  const hasOwnChecks =
+    commands.length > 1 &&
+    !keepsStatus &&
+    mayEnclose(node, index) &&
+    needsOwnChecks(traits, inside, isWriter);
+  // The checks that have run in this process say nothing about a compound command before a pipe.
+  const kind = traits.kind === 'compound' && isWriter ? 'program' : traits.kind;
+  const fromOutside = hasOwnChecks
+    ? { ...traits, kind, subshell: command.pos }
+    : { ...traits, kind };
+  const member = {
+    inside,
+    rule: writeRule(fromOutside, inside),
+    ruleWithPipefail: writeRule(fromOutside, withPipefail),
+    looksAtMessages:
+      inside.some((context) => looksAtMessages(traits, context)) ||
+      listSubstitutions(command).some((each) => describeSubstitution(each).ambiguous.length > 0),
   };
-  return {
-    traits,
-    isInSubshell: commands.length > 1 || isAssignment,
-    hidesMessages: (context) =>
-      isMerged || hideMessages(listRedirections(command), context.hidesMessages),
-    place: index === commands.length - 1 ? placeLast : placeBeforePipe,
+  if (!hasOwnChecks) return member;
+  // The judge gets the exit code of a function in the last pipeline, as it gets that of a program.
+  const callee = contexts.map((context, at) =>
+    facts.acceptsFailure && context.consequence === 'end' ? context : (inside[at] ?? context),
+  );
+  const name = /^[\w.:-]+$/.test(nameCommand(command)) ? nameCommand(command) : '-';
+  const words = [writeContexts(callee), writeContexts(withPipefail), Number(isWriter), name];
+  const own = {
+    before: writeCall('before_member', ...words),
+    after: writeCall('vouch', command.pos, writeRule(traits, inside)),
   };
+  return { ...member, own };
 }
 
-function writeMemberRule(member: Member, contexts: Contexts, hasPipelineFailed: boolean): string {
-  const accepted = writeChoice(contexts, (context) => {
-    const placed = member.place(context, hasPipelineFailed);
-    const hidesMessages = member.hidesMessages(context);
-    return chooseAccepted(member.traits, { ...placed, hidesMessages }, member.isInSubshell);
-  });
-  return writeRule(accepted, member.traits);
+/** Only a member's own process can tell that its reader has gone, or that checks inside it have accepted its exit code. */
+function needsOwnChecks(traits: Traits, contexts: Contexts, isWriter: boolean): boolean {
+  if (traits.kind === 'compound') return true;
+  const isAsked = ({ tolerance }: Context) => tolerance === 'asked' || tolerance === 'unseen';
+  if (!isWriter) return !traits.isQuestion && contexts.some(isAsked);
+  return contexts.some(({ tolerance, purpose }) => tolerance !== 'waived' && purpose !== 'change');
+}
+
+/** Returns whether the member does the same in braces, after a check. */
+function mayEnclose(node: PipelineNode, index: number): boolean {
+  const command = listMembers(node)[index] as CommandNode;
+  // `|&` takes effect after the command's own redirections, but before those inside braces.
+  const isMerged = node.type === 'Pipeline' && node.operators[index] === '|&';
+  if (isMerged && listRedirections(command).length > 0) return false;
+  // In braces, these would not know the jobs and the traps of the shell.
+  return !/^(?:jobs|trap)$/.test(nameCommand(command)) && !beginsByReading('PIPESTATUS', node);
 }
 
 /** `wait` and `eval` discard the exit codes of other commands, so they need more than the usual checks. */
@@ -145,20 +179,25 @@ function planBuiltin(
   { contexts, rule }: { readonly contexts: Contexts; readonly rule: string },
   { line }: StepFacts,
 ): Partial<PipelineChecks> {
-  const isLast = writeFlag(contexts, (context) => context.isLast);
+  const consequence = writeConsequence(contexts);
   const isPrefixed = /^(?:builtin|command)$/.test(nameCommand(node));
   const name = isPrefixed ? node.args[0]?.text : nameCommand(node);
   if (name === 'eval' && findQuotedScript(node) === undefined) {
-    const isStrict = writeFlag(contexts, ({ tolerance }) => tolerance === 'none');
+    const isStrict = writeFlag(
+      contexts,
+      (each) => each.tolerance === 'none' && each.consequence !== 'retry',
+    );
     const trapOfPage = '"${__rb_check:+$(builtin trap -p ERR)}"';
-    return { before: `${before}; ${writeCall('begin_eval', line, isLast, isStrict, trapOfPage)}` };
+    return {
+      before: `${before}; ${writeCall('begin_eval', line, consequence, isStrict, trapOfPage)}`,
+    };
   }
   if (nameCommand(node) !== 'wait') return {};
   const isWatched = writeFlag(contexts, ({ tolerance }) => tolerance !== 'waived');
   if (node.args.length === 0)
     return { before: `${before}; ${writeCall('before_wait', isWatched)}` };
   const jobs = ['"${__rb_check:+$_}"', ...node.args.map(repeatArgument)];
-  return { after: writeCall('after_wait', line, isLast, rule, isWatched, ...jobs) };
+  return { after: writeCall('after_wait', line, consequence, rule, isWatched, ...jobs) };
 }
 
 /** Returns the argument if it can be expanded again without any effect. `all` stands for jobs that cannot be told. */

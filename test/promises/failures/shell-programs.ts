@@ -169,7 +169,8 @@ export function drawProgram(seed) {
       () => `${loop(place)}; ${act(place)}`,
       () => `${loop(place)}; ${act(place)}`,
       () => `while read -r line; do ${act(above(place), '"$line"')}; done < "$DATA/small"`,
-      () => `${(onlyReads ? download : produce)(discarded(place))} | ${pick(['head', 'tail'])} -n 1`,
+      () =>
+        `${(onlyReads ? download : produce)(discarded(place))} | ${pick(['head', 'tail'])} -n 1`,
       () => `${produce(discarded(place))} | sort -r | head -n 1 && ${act(place)}`,
       () => act(place, `"${substitution(place, depth)}"`),
       () => `VALUE=${substitution(place, depth)}; ${act(place, '"$VALUE"')}`,
