@@ -28,7 +28,6 @@ const ssh: Wrapper = { valued: /^-[a-zA-Z]*[BbcDEeFIiJLlmOoPpQRSWw]$/, operands:
 const containerExec: Wrapper = {
   valued: /^(?:-[a-z]*[cenuw]|--(?:container|env|namespace|user|workdir))$/,
   operands: 1,
-  failsWithOne: true,
 };
 
 const wrappers = new Map<string, Wrapper>([
@@ -76,7 +75,7 @@ export function listAnswers(nodes: readonly SyntaxNode[]): readonly number[] {
 }
 
 /** A failed redirection ends a command with 1. */
-export function opensFile(node: CommandNode): boolean {
+function opensFile(node: CommandNode): boolean {
   return listRedirections(node).some(
     (each) => each.type === 'Redirect' && !/^(?:\/dev\/null|[\d-])$/.test(each.target?.value ?? ''),
   );
@@ -105,21 +104,25 @@ function findWrapped(name: string, args: readonly string[]): ExitSource | undefi
   if (name === 'ssh') return findBehindSsh(args);
   if (name === 'xargs') return findBehindXargs(args);
   if (/^(?:ba|da)?sh$/.test(name) && /^-[a-z]*c$/.test(first)) return findInScript(args[1] ?? '');
-  if (/^(?:kubectl|oc|docker|podman)$/.test(name) && args.includes('exec')) {
-    const own = args.slice(args.indexOf('exec') + 1);
-    const dashes = own.indexOf('--');
-    const words = dashes < 0 ? skipOwnWords(own, containerExec) : own.slice(dashes + 1);
-    return withAmbiguousOne(findInWords(words));
-  }
+  if (/^(?:kubectl|oc|docker|podman)$/.test(name) && args.includes('exec'))
+    return findBehindExec(args.slice(args.indexOf('exec') + 1));
   const wrapper = wrappers.get(name);
-  if (wrapper !== undefined) {
-    const source = findInWords(skipOwnWords(args, wrapper));
-    return wrapper.failsWithOne ? withAmbiguousOne(source) : source;
-  }
-  // A team's own tool may have these as subcommands, as in `opsctl ssh db1 test -e lock`.
-  const isTool = !/^(?:echo|printf|service)$/.test(name) && !findQuestion(name, args);
-  if (isTool && first === 'doctor') return findInWords(args);
-  return isTool && first === 'ssh' ? withAmbiguousOne(findInWords(args)) : undefined;
+  if (wrapper === undefined) return findSubcommand(name, args);
+  const source = findInWords(skipOwnWords(args, wrapper));
+  return wrapper.failsWithOne ? withAmbiguousOne(source) : source;
+}
+
+/** A team's own tool may have `ssh` and `doctor` as subcommands, as in `opsctl ssh db1 test -e lock`. */
+function findSubcommand(name: string, args: readonly string[]): ExitSource | undefined {
+  if (/^(?:echo|printf|service)$/.test(name) || findQuestion(name, args)) return undefined;
+  if (args[0] === 'doctor') return findInWords(args);
+  return args[0] === 'ssh' ? withAmbiguousOne(findInWords(args)) : undefined;
+}
+
+function findBehindExec(args: readonly string[]): ExitSource {
+  const dashes = args.indexOf('--');
+  const words = dashes < 0 ? skipOwnWords(args, containerExec) : args.slice(dashes + 1);
+  return withAmbiguousOne(findInWords(words));
 }
 
 function findBehindSsh(args: readonly string[]): ExitSource {

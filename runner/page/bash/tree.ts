@@ -1,5 +1,5 @@
 // Answers questions about the tree that the shell parser makes of a step. Both `check` and the executor ask them.
-import type { CommandNode, PipelineNode, Redirection, Statement, SyntaxNode } from 'unbash';
+import { type CommandNode, type PipelineNode, parse, type Redirection, type Statement, type SyntaxNode } from 'unbash';
 
 /** `$(…)`, a command in backticks, `<(…)` or `>(…)`. */
 export type Substitution = Extract<SyntaxNode, { readonly script: unknown }>;
@@ -83,6 +83,19 @@ export function hideSubstitutions(node: CommandNode, code: string): string {
     (text, substitution) => text.replace(substitution.text, '_'),
     code.slice(node.pos, node.end),
   );
+}
+
+/** Returns the text of `eval '…'`, and its offset. */
+export function findQuotedScript(
+  node: CommandNode,
+): { readonly code: string; readonly pos: number } | undefined {
+  if (node.type !== 'Command' || nameCommand(node) !== 'eval') return undefined;
+  const [argument, another] = node.args;
+  const parts = argument?.type === 'Word' && another === undefined ? (argument.parts ?? []) : [];
+  const [part] = parts;
+  if (part?.type !== 'SingleQuoted' || parts.length > 1 || parse(part.value).errors?.length)
+    return undefined;
+  return { code: part.value, pos: part.pos + 1 };
 }
 
 /** Returns the commands of a pipeline. A single command is a pipeline too. */

@@ -7,6 +7,12 @@ import { tracePage } from './changes/recognise.ts';
 import { checkCodes } from './codes.ts';
 import { type Rule, type Script, splitLines } from './rule.ts';
 import { allOfNothing } from './rules/all-of-nothing.ts';
+import { ambiguousNo } from './rules/ambiguous-no.ts';
+import { consumedList } from './rules/consumed-list.ts';
+import { cutOffChange } from './rules/cut-off-change.ts';
+import { emptiedFile } from './rules/emptied-file.ts';
+import { hiddenRedisError } from './rules/hidden-redis-error.ts';
+import { historyExpansion } from './rules/history-expansion.ts';
 import { discardedFailure, unstoppableChange } from './rules/discarded-failure.ts';
 import { fenceInStep } from './rules/fence-in-step.ts';
 import { auditSteps, fixture } from './rules/fixture.ts';
@@ -75,11 +81,17 @@ const rules: readonly Rule[] = [
   lostFailure,
   hiddenFailure,
   hiddenSqlError,
+  hiddenRedisError,
   sql,
   unknownClient,
   unchainedChange,
   unstoppableChange,
   discardedFailure,
+  cutOffChange,
+  ambiguousNo,
+  emptiedFile,
+  consumedList,
+  historyExpansion,
   unreachableCommand,
   allOfNothing,
   unsafeRemoval,

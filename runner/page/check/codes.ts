@@ -210,6 +210,45 @@ export const checkCodes = {
       'A command with `$(…)` stands before a pipe that leads to a change. All commands of a pipeline start at once, so nothing can stop the change if the substitution fails.',
     fix: 'Assign the value first, as in `KEY=$(cat key) && echo "$KEY" | sudo tee app.key`.',
   },
+  'check/cut-off-change': {
+    severity: 'error',
+    meaning:
+      'A change stands before a pipe whose reader ends early, such as `head` or `grep -q`. The closed pipe kills the change halfway, and the step would pass.',
+    fix: 'Assign the output first, as in `OUTPUT=$(terraform apply) && head <<<"$OUTPUT"`, or use a reader that takes all of it, such as `tail`.',
+  },
+  'check/ambiguous-no': {
+    severity: 'error',
+    meaning:
+      'A change runs if `kubectl exec` fails. It ends with 1 both for a no of its command and for an error of its own, such as an expired login.',
+    fix: "Let the command print its answer, as in `STATE=$(kubectl exec db -- sh -c 'test -e lock && echo yes || echo no')`, and test that.",
+  },
+  'check/emptied-file': {
+    severity: 'warning',
+    isOverlooked: true,
+    meaning:
+      '`tee` empties its file as soon as the pipeline starts. If the command before the pipe fails, the step stops, but the old content is gone.',
+    fix: 'Assign the content first, as in `TEXT=$(render) && tee app.conf <<<"$TEXT"`, or write another file and move it into place.',
+  },
+  'check/consumed-list': {
+    severity: 'warning',
+    isOverlooked: true,
+    meaning:
+      '`ssh` inside `while read` takes the rest of the list as its own input. The loop ends after the first line, and the step passes.',
+    fix: 'Write `ssh -n`.',
+  },
+  'check/hidden-redis-error': {
+    severity: 'warning',
+    isOverlooked: true,
+    meaning:
+      'Without `-e`, `redis-cli` exits with 0 even if the server answers with an error such as `NOAUTH`, so the step goes on.',
+    fix: 'Write `redis-cli -e`, which Redis has had since 6.2.',
+  },
+  'check/history-expansion': {
+    severity: 'warning',
+    meaning:
+      "In a reader's terminal, an `!` between double quotes stands for an earlier command. The shell refuses the line or changes it, although the test passes.",
+    fix: 'Put the `!` between single quotes.',
+  },
   'check/unreachable-command': {
     severity: 'error',
     meaning: 'A command stands after `exit` or `exec`, so the step passes without running it.',

@@ -18,10 +18,10 @@ import { findExitSource } from '../../page/bash/exit-source.ts';
 import {
   beginsByReading,
   findAssignedValue,
+  findQuotedScript,
   isNegated,
   listMembers,
   listNodes,
-  listRedirections,
   listSubstitutions,
   listWatchable,
   nameCommand,
@@ -51,14 +51,10 @@ import {
   inJob,
   retried,
 } from './context.ts';
-import { accepts, describeCommand, describeSubstitution } from './exit-rule.ts';
+import { accepts, describeSubstitution } from './exit-rule.ts';
 import { type Insertion, writeInsertions } from './insertions.ts';
-import {
-  findQuotedScript,
-  type PipelineChecks,
-  planChecks,
-  type StepFacts,
-} from './pipeline-checks.ts';
+import type { StepFacts } from './member-checks.ts';
+import { type PipelineChecks, planChecks } from './pipeline-checks.ts';
 import {
   type Attempt,
   type CodePosition,
@@ -218,20 +214,11 @@ class Watcher {
     if (before !== undefined && !beginsByReading('PIPESTATUS', node))
       this.#insert(node.pos, `${before}; `);
     const isAlone = members.length === 1 && !isNegated(node);
-    for (const [index, member] of listMembers(node).entries()) {
-      const { inside = [], own } = members[index] ?? {};
-      // In a substitution, bash 5.2 drops the first semicolon after a here-document, wherever that is. So one follows it.
-      const needsSemicolon =
-        index < members.length - 1 &&
-        listRedirections(member).some(({ type }) => type === 'HereDoc');
-      const last = own?.after ?? (needsSemicolon ? writeCall('follow_stop') : undefined);
-      if (last !== undefined) this.#insert(member.pos, own ? `{ ${own.before}; ` : '{ ');
-      this.#command(member, {
-        contexts: inside,
-        keepsStatus: place.keepsStatus && isAlone,
-        endsJob: place.endsJob === true && isAlone,
-      });
-      if (last !== undefined) this.#insert(member.end, `; ${last}; }`);
+    const inner = { keepsStatus: place.keepsStatus && isAlone, endsJob: place.endsJob === true && isAlone };
+    for (const { command, inside, braces } of members) {
+      if (braces) this.#insert(command.pos, braces.opening);
+      this.#command(command, { ...inner, contexts: inside });
+      if (braces) this.#insert(command.end, braces.closing);
     }
     if (!place.keepsStatus && !takesPlaceOfJob(node, place)) this.#insert(node.end, `; ${after}`);
   }

@@ -20,13 +20,17 @@ export function writeInsertions(code: string, insertions: readonly Insertion[]):
   let done = 0;
   for (const [at, group] of places) {
     const text = group.map((each) => each.text).join('');
-    // A parenthesis needs no blank before it, as in `if(…)`, but a brace does.
-    const blank = code[at] === '(' && text.startsWith('{') ? ' ' : '';
-    // A reserved word may follow a compound command at once, but not the redirection of a check.
-    const separator = text.endsWith(endOfCall) && reservedWord.test(code.slice(at)) ? '; ' : '';
-    const closing = text.endsWith('; }') && /^\w|^\}/.test(code.slice(at, at + 1)) ? ' ' : '';
-    result += code.slice(done, at) + blank + text + separator + closing;
+    result += code.slice(done, at) + separate(text, code.slice(at));
     done = at;
   }
   return result + code.slice(done);
+}
+
+/** Returns the inserted text with the separators that it needs before `rest`. */
+function separate(text: string, rest: string): string {
+  // A parenthesis needs no blank before it, as in `if(…)`, but a brace does.
+  if (text.startsWith('{') && rest.startsWith('(')) return ` ${text}`;
+  if (!reservedWord.test(rest)) return text;
+  // A reserved word may follow a compound command at once, but not the redirection of a check.
+  return text.endsWith(endOfCall) ? `${text}; ` : `${text} `;
 }

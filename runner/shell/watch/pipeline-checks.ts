@@ -1,49 +1,12 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are bash, where ${…} is an expansion
 // Chooses the checks that stand before and after one pipeline. It is pure.
-import {
-  type Command,
-  type CommandArgument,
-  type CommandNode,
-  type PipelineNode,
-  parse,
-} from 'unbash';
-import {
-  beginsByReading,
-  isNegated,
-  listMembers,
-  listNodes,
-  listRedirections,
-  listSubstitutions,
-  nameCommand,
-} from '../../page/bash/tree.ts';
-import {
-  type Contexts,
-  pipeStatus,
-  writeCall,
-  writeChoice,
-  writeConsequence,
-  writeContexts,
-  writeFlag,
-  writeRule,
-} from './calls.ts';
-import { atLeast, type Context, discarded, handledAs, notLast } from './context.ts';
-import {
-  accepts,
-  describeCommand,
-  describeSubstitution,
-  looksAtMessages,
-  type Traits,
-} from './exit-rule.ts';
+import type { Command, CommandArgument, PipelineNode } from 'unbash';
+import { findQuotedScript, isNegated, listMembers, listNodes, nameCommand } from '../../page/bash/tree.ts';
+import { type Contexts, pipeStatus, writeCall, writeChoice, writeConsequence, writeContexts, writeFlag } from './calls.ts';
+import { handledAs } from './context.ts';
+import { accepts } from './exit-rule.ts';
+import { type MemberChecks, planMember, type StepFacts } from './member-checks.ts';
 import { type CodePosition, isInert } from './place.ts';
-
-export interface StepFacts {
-  /** The line of the page in which the code begins. */
-  readonly line: number;
-  /** The step may end with a code other than 0, so the judge must get every code of its last pipeline. */
-  readonly acceptsFailure: boolean;
-  /** The step has a table, for which the "no" of a program such as `grep` is an answer in any place. */
-  readonly hasTable: boolean;
-}
 
 export interface PipelineChecks {
   /** Absent if the command needs none. */
@@ -51,19 +14,6 @@ export interface PipelineChecks {
   readonly after: string;
   /** One for each command of the pipeline. */
   readonly members: readonly MemberChecks[];
-}
-
-export interface MemberChecks {
-  /** The contexts of the code inside it. */
-  readonly inside: Contexts;
-  /** The checks in its own process, if it needs any. */
-  readonly own?: { readonly before: string; readonly after: string };
-}
-
-interface Member extends MemberChecks {
-  readonly rule: string;
-  readonly ruleWithPipefail: string;
-  readonly looksAtMessages: boolean;
 }
 
 export function planChecks(
@@ -97,79 +47,6 @@ export function planChecks(
   if (!needsMark && isInert(node)) return { before: undefined, after, members };
   if (node.type !== 'Command') return { before, after, members };
   return { before, after, members, ...planBuiltin(node, before, { contexts, rule }, facts) };
-}
-
-function planMember(
-  node: PipelineNode,
-  index: number,
-  { contexts, keepsStatus }: CodePosition,
-  facts: StepFacts,
-): Member {
-  const commands = listMembers(node);
-  const command = commands[index] as CommandNode;
-  const described = describeCommand(command, findQuotedScript(command) !== undefined);
-  const traits = index === 0 ? described : { ...described, inheritsInput: false };
-  const isWriter = index < commands.length - 1;
-  const feedsQuestion = isWriter && describeCommand(commands.at(-1) as CommandNode).isQuestion;
-
-  const place = (context: Context, hasPipefail: boolean): Context => {
-    const isForJudge = facts.acceptsFailure && context.consequence === 'end';
-    if (isForJudge) return isWriter ? notLast(context) : context;
-    if (isWriter && keepsStatus) return notLast(context);
-    const unseen = isWriter ? discarded(context, feedsQuestion) : context;
-    const seen = hasPipefail ? atLeast(unseen, context.tolerance) : unseen;
-    return facts.hasTable && traits.isQuestion ? atLeast(seen, 'asked') : seen;
-  };
-  const inside = contexts.map((context) => place(context, false));
-  const withPipefail = contexts.map((context) => place(context, true));
-  const hasOwnChecks =
-    commands.length > 1 &&
-    !keepsStatus &&
-    mayEnclose(node, index) &&
-    needsOwnChecks(traits, inside, isWriter);
-  // The checks that have run in this process say nothing about a compound command before a pipe.
-  const kind = traits.kind === 'compound' && isWriter ? 'program' : traits.kind;
-  const fromOutside = hasOwnChecks
-    ? { ...traits, kind, subshell: command.pos }
-    : { ...traits, kind };
-  const member = {
-    inside,
-    rule: writeRule(fromOutside, inside),
-    ruleWithPipefail: writeRule(fromOutside, withPipefail),
-    looksAtMessages:
-      inside.some((context) => looksAtMessages(traits, context)) ||
-      listSubstitutions(command).some((each) => describeSubstitution(each).ambiguous.length > 0),
-  };
-  if (!hasOwnChecks) return member;
-  // The judge gets the exit code of a function in the last pipeline, as it gets that of a program.
-  const callee = contexts.map((context, at) =>
-    facts.acceptsFailure && context.consequence === 'end' ? context : (inside[at] ?? context),
-  );
-  const name = /^[\w.:-]+$/.test(nameCommand(command)) ? nameCommand(command) : '-';
-  const words = [writeContexts(callee), writeContexts(withPipefail), Number(isWriter), name];
-  const own = {
-    before: writeCall('before_member', ...words),
-    after: writeCall('vouch', command.pos, writeRule(traits, inside)),
-  };
-  return { ...member, own };
-}
-
-/** Only a member's own process can tell that its reader has gone, or that checks inside it have accepted its exit code. */
-function needsOwnChecks(traits: Traits, contexts: Contexts, isWriter: boolean): boolean {
-  if (traits.kind === 'compound') return true;
-  const isAsked = ({ tolerance }: Context) => tolerance === 'asked' || tolerance === 'unseen';
-  if (!isWriter) return !traits.isQuestion && contexts.some(isAsked);
-  return contexts.some(({ tolerance, purpose }) => tolerance !== 'waived' && purpose !== 'change');
-}
-
-/** Returns whether the member does the same in braces, after a check. */
-function mayEnclose(node: PipelineNode, index: number): boolean {
-  const command = listMembers(node)[index] as CommandNode;
-  // `|&` takes effect after the command's own redirections, but before those inside braces.
-  const isMerged = node.type === 'Pipeline' && node.operators[index] === '|&';
-  if (isMerged && listRedirections(command).length > 0) return false;
-  // In braces, these would not know the jobs and the traps of the shell.
-  return !/^(?:jobs|trap)$/.test(nameCommand(command)) && !beginsByReading('PIPESTATUS', node);
 }
 
 /** `wait` and `eval` discard the exit codes of other commands, so they need more than the usual checks. */
@@ -212,15 +89,3 @@ function repeatArgument(argument: CommandArgument): string {
   return isPlain ? argument.text : '';
 }
 
-/** Returns the text of `eval '…'`, and its offset. */
-export function findQuotedScript(
-  node: CommandNode,
-): { readonly code: string; readonly pos: number } | undefined {
-  if (node.type !== 'Command' || nameCommand(node) !== 'eval') return undefined;
-  const [argument, another] = node.args;
-  const parts = argument?.type === 'Word' && another === undefined ? (argument.parts ?? []) : [];
-  const [part] = parts;
-  if (part?.type !== 'SingleQuoted' || parts.length > 1 || parse(part.value).errors?.length)
-    return undefined;
-  return { code: part.value, pos: part.pos + 1 };
-}

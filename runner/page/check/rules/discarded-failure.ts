@@ -1,16 +1,13 @@
 // Finds changes that depend on a command whose exit code bash discards: one in a substitution, or before a pipe.
-import { type Command, parse, type SyntaxNode } from 'unbash';
+import type { SyntaxNode } from 'unbash';
 import type { Step } from '../../../model/runbook.ts';
 import { isChange } from '../../../model/step-class.ts';
 import {
   findAssignedValue,
-  hideSubstitutions,
-  listNodes,
   listSubstitutions,
-  nameCommand,
   type Substitution,
 } from '../../bash/tree.ts';
-import { onlyReads } from '../changes/only-reads.ts';
+import { listChangeStarts, listStepNodes, mayChange } from '../changes/possible-changes.ts';
 import type { StepTrace } from '../changes/recognise.ts';
 import { type CheckedPage, codeSpan, listReadersSteps, type Violation } from '../rule.ts';
 import { inPipeline, mayFail } from '../shell/unguarded.ts';
@@ -23,10 +20,6 @@ interface Discarded {
   readonly text: string;
   readonly hint: string;
 }
-
-/** These change only the shell itself. The empty name is that of an assignment. */
-const builtins =
-  /^(?:|cd|export|local|declare|readonly|set|exit|return|break|continue|sleep|read)$/;
 
 const assignFirst = 'assign it first, as in `VALUE=$(…) && command "$VALUE"`';
 
@@ -44,13 +37,11 @@ export function* unstoppableChange({ traces, lines }: CheckedPage): Iterable<Vio
   }
 }
 
-function findUnstoppable({ step, changes }: StepTrace): readonly Substitution[] {
+function findUnstoppable(trace: StepTrace): readonly Substitution[] {
+  const { step } = trace;
   if (step.language !== 'shell' || !isChange(step)) return [];
   const nodes = listStepNodes(step);
-  const starts = [
-    ...changes.map(({ at }) => at.start),
-    ...nodes.flatMap((node) => (node.type === 'Command' && mayChange(node, step) ? node.pos : [])),
-  ];
+  const starts = listChangeStarts(trace, nodes);
   return nodes
     .filter((node) => node.type === 'Pipeline')
     .flatMap(({ commands, end }) =>
@@ -98,11 +89,6 @@ function findInPipes(nodes: Nodes, changes: Nodes, { code }: Step): readonly Dis
   });
 }
 
-function listStepNodes({ code }: Step): Nodes {
-  const script = parse(code);
-  return script.errors?.length ? [] : listNodes(script);
-}
-
 /** Returns the command's substitutions that may fail without giving it their exit code. */
 function listDiscarded(node: SyntaxNode): readonly Substitution[] {
   if (!isCommand(node)) return [];
@@ -115,12 +101,6 @@ function listDiscarded(node: SyntaxNode): readonly Substitution[] {
 
 function isCommand(node: SyntaxNode): node is Parameters<typeof listSubstitutions>[0] {
   return /^(?:Command|Redirected|TestCommand|For|Case)$/.test(node.type);
-}
-
-/** In a step that changes something, any program may be the one that does, unless it is known only to read. */
-function mayChange(node: Command, step: Step): boolean {
-  if (builtins.test(nameCommand(node))) return false;
-  return !onlyReads({ ...step, code: hideSubstitutions(node, step.code) });
 }
 
 function firstLine(text: string): string {

@@ -1,0 +1,48 @@
+import type { CommandNode } from 'unbash';
+import { listStepNodes } from '../changes/possible-changes.ts';
+import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
+import { readOptions } from '../shell/program.ts';
+import { placeOf } from '../shell/scope.ts';
+import type { Traced } from '../shell/trace.ts';
+import { mayFail } from '../shell/unguarded.ts';
+
+/** Nobody misses what such a file had before. */
+const log = /(?:\.(?:log|out|txt)|\blog|LOG\w*\}?)$/;
+
+/** All commands of a pipeline start at once, so `tee` has emptied its file before the runner sees a failure. */
+export function* emptiedFile({ traces, lines }: CheckedPage): Iterable<Violation> {
+  for (const { step, events } of traces) {
+    for (const event of events) {
+      const file = findReplacedFile(event);
+      if (file === undefined) continue;
+      const isFedByFallible = listStepNodes(step)
+        .filter((node) => node.type === 'Pipeline')
+        .filter(({ end }) => event.at.start < end)
+        .flatMap(({ commands }) => commands.filter(({ end }) => end <= event.at.start))
+        .some(mayFailToWrite);
+      if (!isFedByFallible) continue;
+      yield {
+        code: 'check/emptied-file',
+        span: codeSpan(lines, step, event.at),
+        message: `Unexpected pipe into \`tee\`, expected \`${file}\` to survive a failure before the pipe`,
+        hint: `assign the content first, as in \`TEXT=$(…) && tee ${file} <<<"$TEXT"\``,
+      };
+    }
+  }
+}
+
+function findReplacedFile(event: Traced): string | undefined {
+  if (event.kind !== 'call' || event.call.name !== 'tee') return undefined;
+  const { names, operands } = readOptions(event.call.args, '');
+  if (names.has('-a') || names.has('--append')) return undefined;
+  return operands
+    .map(({ text }) => text)
+    .find((path) => /^(?:start|system)$/.test(placeOf(path, event.folder)) && !log.test(path));
+}
+
+/** `cat <<END` only passes on text that the step spells out. */
+function mayFailToWrite(node: CommandNode): boolean {
+  const isPlainCat = node.type === 'Command' && node.name?.value === 'cat' && node.args.length === 0;
+  if (isPlainCat) return node.redirects.some(({ operator }) => operator === '<');
+  return mayFail(node);
+}
