@@ -103,6 +103,7 @@ function findWrapped(name: string, args: readonly string[]): ExitSource | undefi
   if (name === 'command' && findQuestion(name, args.slice(0, 1))) return undefined;
   if (name === 'ssh') return findBehindSsh(args);
   if (name === 'xargs') return findBehindXargs(args);
+  if (name === 'find') return findBehindFind(args);
   if (/^(?:ba|da)?sh$/.test(name) && /^-[a-z]*c$/.test(first)) return findInScript(args[1] ?? '');
   if (/^(?:kubectl|oc|docker|podman)$/.test(name) && args.includes('exec'))
     return findBehindExec(args.slice(args.indexOf('exec') + 1));
@@ -137,6 +138,14 @@ function findBehindSsh(args: readonly string[]): ExitSource {
 function findBehindXargs(args: readonly string[]): ExitSource {
   const source = findInWords(skipOwnWords(args, { valued: /^-[a-z0]*[adEILnPs]$/ }));
   const answers = source.answers.length > 0 ? [123] : [];
+  return { ...source, answers, ambiguous: answers };
+}
+
+/** With `-exec … +`, `find` ends with 1 if its command has failed in any way. */
+function findBehindFind(args: readonly string[]): ExitSource | undefined {
+  if (!args.includes('-exec')) return undefined;
+  const source = findInWords(args.slice(args.indexOf('-exec') + 1));
+  const answers = source.answers.length > 0 && args.includes('+') ? [1] : [];
   return { ...source, answers, ambiguous: answers };
 }
 

@@ -1,5 +1,12 @@
 // Answers questions about the tree that the shell parser makes of a step. Both `check` and the executor ask them.
-import { type CommandNode, type PipelineNode, parse, type Redirection, type Statement, type SyntaxNode } from 'unbash';
+import {
+  type CommandNode,
+  type PipelineNode,
+  parse,
+  type Redirection,
+  type Statement,
+  type SyntaxNode,
+} from 'unbash';
 
 /** `$(…)`, a command in backticks, `<(…)` or `>(…)`. */
 export type Substitution = Extract<SyntaxNode, { readonly script: unknown }>;

@@ -89,10 +89,10 @@ export function handledAs(context: Context, tolerance: Tolerance): Context {
  */
 export function beforeOthers(context: Context, othersOnlyAsk = false): Context {
   const { tolerance, consequence, purpose } = context;
-  const isRetried = consequence === 'retry' && (othersOnlyAsk || purpose === 'read-only');
+  const onlyLooks = othersOnlyAsk || purpose === 'read-only' || tolerance === 'unseen';
   return {
     tolerance: tolerance === 'waived' || tolerance === 'unseen' ? tolerance : 'none',
-    consequence: isRetried ? 'retry' : 'stop',
+    consequence: consequence === 'retry' && onlyLooks ? 'retry' : 'stop',
     purpose,
   };
 }

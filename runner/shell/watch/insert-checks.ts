@@ -214,7 +214,10 @@ class Watcher {
     if (before !== undefined && !beginsByReading('PIPESTATUS', node))
       this.#insert(node.pos, `${before}; `);
     const isAlone = members.length === 1 && !isNegated(node);
-    const inner = { keepsStatus: place.keepsStatus && isAlone, endsJob: place.endsJob === true && isAlone };
+    const inner = {
+      keepsStatus: place.keepsStatus && isAlone,
+      endsJob: place.endsJob === true && isAlone,
+    };
     for (const { command, inside, braces } of members) {
       if (braces) this.#insert(command.pos, braces.opening);
       this.#command(command, { ...inner, contexts: inside });

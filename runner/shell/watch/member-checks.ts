@@ -1,9 +1,21 @@
 // Chooses the rule for one command of a pipeline, and the checks in its own process. It is pure.
 import type { CommandNode, PipelineNode } from 'unbash';
-import { beginsByReading, findQuotedScript, listMembers, listRedirections, listSubstitutions, nameCommand } from '../../page/bash/tree.ts';
+import {
+  beginsByReading,
+  findQuotedScript,
+  listMembers,
+  listRedirections,
+  listSubstitutions,
+  nameCommand,
+} from '../../page/bash/tree.ts';
 import { type Contexts, writeCall, writeContexts, writeRule } from './calls.ts';
 import { atLeast, type Context, discarded, notLast } from './context.ts';
-import { describeCommand, describeSubstitution, looksAtMessages, type Traits } from './exit-rule.ts';
+import {
+  describeCommand,
+  describeSubstitution,
+  looksAtMessages,
+  type Traits,
+} from './exit-rule.ts';
 import type { CodePosition } from './place.ts';
 
 export interface StepFacts {
@@ -114,4 +126,3 @@ function mayEnclose(node: PipelineNode, index: number): boolean {
   // In braces, these would not know the jobs and the traps of the shell.
   return !/^(?:jobs|trap)$/.test(nameCommand(command)) && !beginsByReading('PIPESTATUS', node);
 }
-

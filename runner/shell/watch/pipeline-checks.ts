@@ -1,8 +1,22 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are bash, where ${…} is an expansion
 // Chooses the checks that stand before and after one pipeline. It is pure.
 import type { Command, CommandArgument, PipelineNode } from 'unbash';
-import { findQuotedScript, isNegated, listMembers, listNodes, nameCommand } from '../../page/bash/tree.ts';
-import { type Contexts, pipeStatus, writeCall, writeChoice, writeConsequence, writeContexts, writeFlag } from './calls.ts';
+import {
+  findQuotedScript,
+  isNegated,
+  listMembers,
+  listNodes,
+  nameCommand,
+} from '../../page/bash/tree.ts';
+import {
+  type Contexts,
+  pipeStatus,
+  writeCall,
+  writeChoice,
+  writeConsequence,
+  writeContexts,
+  writeFlag,
+} from './calls.ts';
 import { handledAs } from './context.ts';
 import { accepts } from './exit-rule.ts';
 import { type MemberChecks, planMember, type StepFacts } from './member-checks.ts';
@@ -88,4 +102,3 @@ function repeatArgument(argument: CommandArgument): string {
   });
   return isPlain ? argument.text : '';
 }
-

@@ -83,12 +83,13 @@ const cases = [
   ['', 'cat no-such-file | grep a', /^fail The command failed/, table],
   ['', 'grep a /dev/null; echo up', /^pass $/, table],
   ['', 'true; echo up; false', /^pass $/, table],
-  ['', 'if [ a -gt 1 ]; then echo more; fi', /^pass Unexpected error of a shell in line 11/],
-  ['', 'if no-such-program 2>/dev/null; then :; fi', /^pass Unexpected missing program in line 11/],
+  ['', 'if [ a -gt 1 ]; then echo more; fi', /^fail Unexpected exit code `2`/],
+  ['', 'if [[ 1.5 -gt 1 ]]; then echo more; fi', /^pass Unexpected error of a shell in line 11/],
+  ['', 'if no-such-program 2>/dev/null; then :; fi', /^fail .*command not found/],
   ['', 'no-such-program || true', /^pass Unexpected missing program in line 11/],
   ['', 'cd no-such-folder || echo absent\ntrue', /^pass $/],
   ['', 'false || true\nif false; then :; fi\n! false\nA=$(false) || true', /^pass $/],
-  ['', 'false && true || true\nif [ -z "$(false)" ]; then :; fi', /^pass $/],
+  ['', 'false && true || true\nif [ -z "$(grep a /dev/null)" ]; then :; fi', /^pass $/],
   ['', '[ -e no-such ] && false\ngrep -q a /dev/null && false\ntrue', /^pass $/],
   ['', 'for a in 1 2; do (exit $((2 - a))) && break; true; done', /^pass $/],
   ['', 'f() { false && kill $$; }; if f; then exit 8; fi', /^pass $/],
@@ -114,7 +115,7 @@ const cases = [
   ['exit=0,1', 'false', /^pass $/],
 ];
 
-/** A step is read-only, unless it is to be `unclassed`, where a silent `false` in `$(…)` is no answer. */
+/** A step is read-only, unless it is to be `unclassed`. */
 const withRisk = (words) =>
   words.includes('unclassed') ? words.replace('unclassed', '') : `risk=read-only ${words}`;
 

@@ -14,7 +14,7 @@ const correct = [
   ['mutating', 'cat <(cat <<E\na\nE\n); x=$(for i in 1; do cat <<E | cat\na\nE\ndone); echo $x'],
   [
     'mutating',
-    '[ "$(grep x /dev/null | wc -l)" = 0 ] && echo none; ls "$(false | cat)" || echo no',
+    '[ "$(grep x /dev/null | wc -l)" = 0 ] && echo none; ls "$(grep x /dev/null | cat)" || echo no',
   ],
   [
     'mutating',
@@ -82,7 +82,23 @@ const correct = [
   ['read-only', '! ls missing; ! grep -q x /dev/null; echo ok'],
   ['mutating', 'main() { grep -q x /dev/null && echo y; echo z; }; main 2>&1 | tee log'],
   ['mutating', '{ rm x; rmdir y; } || true; grep -qs x missing && echo y; echo z'],
-  ['mutating', "echo warn >&2; false && echo y; echo warn >&2; sh -c 'exit 1' && echo y; echo z"],
+  [
+    'mutating',
+    "echo warn >&2; grep x < /etc/passwd -qw -m0 && echo y; sh -c 'echo banner >&2; test -e x' 2>/dev/null && echo y; n=$(grep -c x /dev/null); mountpoint -q . && echo y; echo $n",
+  ],
+  [
+    'mutating',
+    'ready() { x=$(cat f); [ "$x" = ok ]; }; until ready; do echo ok > f; done; until [ "$n" -gt 1 ]; do n=2; done; set -o pipefail; if ready | grep -q x; then :; fi; until cat g | grep x; do echo x > g; done',
+  ],
+  [
+    'read-only',
+    "set -E; trap 'echo ERR >> f' ERR; touch f; grep x /dev/null | cat; ls missing 2>/dev/null |& cat || true; cat f",
+  ],
+  [
+    'read-only',
+    "shopt -s nocasematch; (trap '' PIPE; seq 200000) | head -n 1; printf a | read -rp 'Name: ' a; echo end",
+  ],
+  ['mutating', 'tail -f /dev/null & echo $! | xargs kill; wait; echo ok'],
   ['mutating', 'set -x; grep -q x /dev/null && echo y; echo z'],
   ['mutating', 'f() { echo "$?" "$1"; return 3; }; false || f a || echo $?'],
   [
@@ -102,7 +118,7 @@ const correct = [
   ['mutating', 'set +e; ls missing; echo a; set -e; echo b'],
   [
     'mutating',
-    'readonly code=1 status=2; IFS=:; shopt -s nocasematch; false && x; echo a | cat; f() { false && y; echo b; }; f',
+    'readonly code=1 status=2; IFS=:; shopt -s nocasematch; [ -e x ] && x; echo a | cat; f() { [ -e x ] && y; echo b; }; f',
   ],
   [
     'mutating',
@@ -196,6 +212,24 @@ const failing = [
   ['mutating', '(exit 22) && echo fetched; echo LATER'],
   ['read-only', 'echo LATER "$(cat missing)"'],
   ['read-only', 'cat missing 2>&1 | wc -l; echo LATER'],
+  ['read-only', 'echo LATER "$(grep x /dev/null; echo "${UNSET:?}")"'],
+  ['read-only', 'for i in 0 1; do x=$( ((i == 0)) || exit 1; grep x /dev/null); done; echo LATER'],
+  ['read-only', "read -rsp 'Password: ' CHOSEN; echo LATER"],
+  ['read-only', "if read -rp 'Go on? ' answer; then :; fi; echo LATER"],
+  ['read-only', "printf 'Name: '; read -r name; echo LATER"],
+  ['mutating', 'if [ 12.5 -gt 5 ]; then :; fi; echo LATER'],
+  ['mutating', 'n=0; ((n += 1 / 0)); echo LATER'],
+  ['mutating', 'grep -c x < missing; echo LATER'],
+  ['mutating', "sh -c 'cd missing && test -e x' && echo y; echo LATER"],
+  [
+    'mutating',
+    ". <(echo 'kubectl() { ls missing || return 1; }'); ! kubectl exec a -- test -e x; echo LATER",
+  ],
+  ['mutating', "sh -c 'exit 1' deploy --diff site.yml && echo y; echo LATER"],
+  ['mutating', 'both() { [ -e x ] && [ -e y ]; }; both; echo LATER'],
+  ['mutating', '( [ -e x ] && [ -e y ] ); echo LATER'],
+  ['mutating', 'rotate() { cp a b; echo LATER; }; until rotate; do :; done'],
+  ['mutating', 'echo do not kill this; timeout -s KILL 0.01 sleep 9 & wait; echo LATER'],
 ];
 
 async function runStep(risk, code) {

@@ -3,7 +3,7 @@ import type { AndOr, CommandNode, CompoundList, If, Statement, SyntaxNode } from
 import { findExitSource } from '../../bash/exit-source.ts';
 import { findEnding, isNegated, listMembers } from '../../bash/tree.ts';
 import { listChangeStarts, listStepNodes } from '../changes/possible-changes.ts';
-import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
+import { type CheckedPage, codeSpan, listReadersSteps, type Violation } from '../rule.ts';
 
 type Code = Statement['command'];
 
@@ -19,8 +19,9 @@ interface Branch {
 
 const leaves = /^(?:exit|return|break|continue)$/;
 
-export function* ambiguousNo({ traces, lines }: CheckedPage): Iterable<Violation> {
-  for (const trace of traces) {
+export function* ambiguousNo({ runbook, traces, lines }: CheckedPage): Iterable<Violation> {
+  const steps = new Set(listReadersSteps(runbook));
+  for (const trace of traces.filter(({ step }) => steps.has(step))) {
     const { step, events } = trace;
     if (!events.some((each) => each.kind === 'call' && isKubectl(each.call.name))) continue;
     const nodes = listStepNodes(step);

@@ -12,7 +12,8 @@ export function* consumedList({ scripts, lines }: CheckedPage): Iterable<Violati
       if (program?.name !== 'ssh' || hasOwnInput(command)) continue;
       if (!command.loops.some(({ start }) => readingLoops.includes(start))) continue;
       const { names, isOpen } = optionsOf(program);
-      const hasHiddenOptions = isOpen && program.args[0]?.variables.some(({ name }) => /OPT|FLAG|ARG/i.test(name));
+      const hasHiddenOptions =
+        isOpen && program.args[0]?.variables.some(({ name }) => /OPT|FLAG|ARG/i.test(name));
       if (hasHiddenOptions || ['-n', '-f', '-N'].some((option) => names.has(option))) continue;
       yield {
         code: 'check/consumed-list',

@@ -1,6 +1,8 @@
-import type { CommandNode } from 'unbash';
+import type { CommandNode, SyntaxNode } from 'unbash';
 import { findExitSource } from '../../bash/exit-source.ts';
+import { listSubstitutions } from '../../bash/tree.ts';
 import { listStepNodes } from '../changes/possible-changes.ts';
+import type { StepTrace } from '../changes/recognise.ts';
 import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
 
 /** For each reader, the arguments with which it may end before its input does. */
@@ -14,12 +16,16 @@ const earlyReaders: readonly (readonly [RegExp, RegExp])[] = [
 
 /** A writer whose reader has gone has not failed, which is right only if it has nothing left to do. */
 export function* cutOffChange({ traces, lines }: CheckedPage): Iterable<Violation> {
-  for (const { step, changes } of traces) {
+  for (const trace of traces) {
+    const { step, changes } = trace;
     if (step.language !== 'shell' || changes.length === 0) continue;
-    for (const { commands, pos } of listStepNodes(step).filter((node) => node.type === 'Pipeline')) {
-      const reader = commands.findLast(endsEarly);
-      const change = reader && changes.find(({ at }) => at.start >= pos && at.start < reader.pos);
-      if (!reader || !change) continue;
+    for (const pipeline of listStepNodes(step).filter((node) => node.type === 'Pipeline')) {
+      const reader = pipeline.commands.findLast(endsEarly);
+      const writers = pipeline.commands.filter(({ end }) => end <= (reader?.pos ?? 0));
+      const change = changes.find(({ at }) =>
+        writers.some((each) => writes(each, at.start, trace)),
+      );
+      if (reader === undefined || change === undefined) continue;
       const { name } = findExitSource(reader);
       yield {
         code: 'check/cut-off-change',
@@ -34,4 +40,15 @@ export function* cutOffChange({ traces, lines }: CheckedPage): Iterable<Violatio
 function endsEarly(node: CommandNode): boolean {
   const { name, args } = findExitSource(node);
   return earlyReaders.some(([reader, early]) => reader.test(name) && early.test(args.join(' ')));
+}
+
+/** Returns whether the change at this offset may still be at work when it writes into the pipe. */
+function writes(writer: CommandNode, start: number, { events }: StepTrace): boolean {
+  const covers = ({ pos, end }: SyntaxNode) => start >= pos && start < end;
+  // A server has made its change before it answers.
+  const isRequest = events.some(
+    (each) =>
+      each.kind === 'call' && each.at.start === start && /^(?:curl|wget)$/.test(each.call.name),
+  );
+  return covers(writer) && !listSubstitutions(writer).some(covers) && !isRequest;
 }

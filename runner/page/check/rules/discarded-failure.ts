@@ -2,11 +2,7 @@
 import type { SyntaxNode } from 'unbash';
 import type { Step } from '../../../model/runbook.ts';
 import { isChange } from '../../../model/step-class.ts';
-import {
-  findAssignedValue,
-  listSubstitutions,
-  type Substitution,
-} from '../../bash/tree.ts';
+import { findAssignedValue, listSubstitutions, type Substitution } from '../../bash/tree.ts';
 import { listChangeStarts, listStepNodes, mayChange } from '../changes/possible-changes.ts';
 import type { StepTrace } from '../changes/recognise.ts';
 import { type CheckedPage, codeSpan, listReadersSteps, type Violation } from '../rule.ts';
