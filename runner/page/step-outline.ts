@@ -26,6 +26,7 @@ const forReaders = new Set([
   'columns',
   'isSqlSize',
   'outerNames',
+  'answeringCodes',
   'warning',
 ]);
 

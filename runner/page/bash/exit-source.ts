@@ -1,7 +1,7 @@
 // Finds the program that gives a command its exit code, also behind `sudo`, `ssh` and the like. All functions are pure.
 import { type CommandNode, parse, type Statement, type SyntaxNode } from 'unbash';
 import { findQuestion, timedOut } from './questions.ts';
-import { listMembers, listRedirections, withoutRedirections } from './tree.ts';
+import { listMembers, listNodes, listRedirections, withoutRedirections } from './tree.ts';
 
 export interface ExitSource {
   /** Without its folder. It is empty for a compound command. */
@@ -68,10 +68,21 @@ export function findLastSource(statements: readonly Statement[]): ExitSource {
   return { ...source, answers, ambiguous };
 }
 
-/** Returns the exit codes with which the known questions among these nodes say no. */
-export function listAnswers(nodes: readonly SyntaxNode[]): readonly number[] {
-  const commands = nodes.filter((node) => node.type === 'Command' || node.type === 'TestCommand');
-  return [...new Set(commands.flatMap((command) => findExitSource(command).answers))];
+/** Returns the exit codes with which the code may end because a known question in it says no. */
+export function listAnsweringCodes(script: SyntaxNode): readonly number[] {
+  const nodes = listNodes(script);
+  const inConditions = new Set(
+    nodes.flatMap((node) => ('clause' in node ? listNodes(node.clause) : [])),
+  );
+  const codes = nodes
+    .filter((node) => node.type === 'Command' || node.type === 'TestCommand')
+    .filter((command) => !inConditions.has(command))
+    .map(findExitSource)
+    // A table must not take the missing file of `grep -s` for a file without a match.
+    .flatMap(({ answers, ambiguous }) =>
+      answers.filter((code) => code !== 2 || !ambiguous.includes(2)),
+    );
+  return [...new Set(codes)];
 }
 
 /** A failed redirection ends a command with 1. */

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { chooseRow } from '../../../runner/judge/choose-row.ts';
 import { judgePasted } from '../../../runner/judge/judge-pasted.ts';
-import { observe, type Printed, parseStep } from '../../support/judge-page.ts';
+import { block, observe, type Printed, parseStep, stepsOf } from '../../support/judge-page.ts';
 
 const refused = 'ssh: connect to host db-a port 22: Connection refused';
 const usual = ['no answer | Stop', 'anything else | Continue'];
@@ -95,12 +95,15 @@ test.each([
   ['grep a log', { stderr: 'grep: log: No such file', exitCode: 2 }, undefined],
   ['grep -s a log', { exitCode: 2 }, undefined],
   ['grep a log', { exitCode: 1 }, 2],
+  ['deploy --diff site.yml # then grep it', { exitCode: 1 }, undefined],
+  ['if [ -e site.yml ]; then deploy; fi', { exitCode: 1 }, undefined],
   ['ssh db grep a log', { stderr: 'Warning: Permanently added', exitCode: 1 }, 2],
   ['systemctl is-active db', { stdout: 'inactive', exitCode: 3 }, 3],
   ['check-slots', { stdout: 'unused', exitCode: 2 }, 0],
   ['check-slots', { stdout: 'other', stderr: 'Looking for unused slots', exitCode: 1 }, 3],
 ])('`%s` with %j leads to row %s', (code, printed, row) => {
-  expect(choose(slots, printed, { code }).row).toBe(row);
+  const [{ answeringCodes }] = stepsOf(block('bash', code));
+  expect(choose(slots, printed, { code, answeringCodes }).row).toBe(row);
 });
 
 test.each([3, [0, 3], 'failure'])('with `exit=%s`, an error is an answer', (expectedCode) => {
