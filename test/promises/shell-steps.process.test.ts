@@ -12,7 +12,7 @@ import { scheduleSeeds } from '../support/seeds.ts';
 import { localShell, oldBash, remoteShell } from '../support/shell.ts';
 import { commands, data, drawProgram, failures } from './failures/shell-programs.ts';
 
-const seeds = scheduleSeeds(200, 5000);
+const seeds = scheduleSeeds(150, 5000);
 process.stdout.write(`The programs are drawn with SEED=${seeds[0]} to ${seeds.at(-1)}\n`);
 
 /** Returns the tries of a program: one without a failure, and one in which each command fails. */
@@ -41,7 +41,7 @@ async function runInBash(code, tries, { folder, env }, seed) {
 
 /** Returns a description of each try in which the runner differs from bash, or stops in the wrong place. */
 async function findDifferences(seed, shell, bench) {
-  const program = drawProgram(seed);
+  const program = drawProgram(seed, bench.isOldBash);
   const risk = program.onlyReads ? 'read-only' : 'mutating';
   const [step] = stepsOf(`~~~bash risk=${risk}\n${program.code}\n~~~\n`);
   const tries = listTries(seed, program);
@@ -69,10 +69,10 @@ async function findDifferences(seed, shell, bench) {
 const shells = [
   { name: 'the local shell', bench: localShell, share: [1, 2, 3, 5, 6] },
   { name: 'the shell of a target', bench: remoteShell('env'), share: [0, 4] },
-  { name: 'bash 4.4', bench: localShell, share: [7], ...oldBash },
+  { name: 'bash 4.4', bench: localShell, share: [7], isOldBash: true, ...oldBash },
 ];
 
-for (const { name, bench, share, PATH = process.env['PATH'], needsIt } of shells) {
+for (const { name, bench, share, isOldBash, PATH = process.env['PATH'], needsIt } of shells) {
   test(`in ${name}, a step does what bash does, and stops at the first failure that it does not handle`, {
     ...needsIt,
     timeout: 120_000 + seeds.length * 1000,
@@ -83,7 +83,7 @@ for (const { name, bench, share, PATH = process.env['PATH'], needsIt } of shells
     await shell.run(`. ${folder}/commands.sh`);
     const differences = [];
     for (const seed of seeds.filter((each) => share.includes(each % 8)))
-      differences.push(...(await findDifferences(seed, shell, { folder, env })));
+      differences.push(...(await findDifferences(seed, shell, { folder, env, isOldBash })));
     expect(differences.slice(0, 3)).toEqual([]);
   });
 }

@@ -49,12 +49,14 @@ export const data = {
 };
 
 /** Returns the code, and for each command's number the failures that must stop it. */
-export function drawProgram(seed) {
+export function drawProgram(seed, isOldBash = false) {
   const random = createSeededRandom(seed);
   const pick = (choices) => choices[randomInteger(random, choices.length)];
   const onlyReads = pick([true, false]);
   const stops = new Map();
   const definitions = [];
+  /** Bash 4.4 itself needs a semicolon after `((…))` and `[[ … ]]`. */
+  const gap = isOldBash ? '; ' : '';
 
   const call = (words, kind, place, ...args) => {
     stops.set(stops.size + 1, listStops(place, kind));
@@ -90,7 +92,7 @@ export function drawProgram(seed) {
       () => `\n${list(place, depth)}\n`,
       () => `( ${list(place, depth + 1)} )`,
       () => ` {${body(place, depth + 1)}} `,
-      () => ` if ${pick(['[[ -d / ]] ', '((1))', '{ true; } '])}then ${ask(place)}; fi `,
+      () => ` if ${pick([`[[ -d / ]] ${gap}`, `((1))${gap}`, '{ true; } '])}then ${ask(place)}; fi `,
       () => ` case a in a)${body(place, depth + 1)}esac \\\n`,
       () => ` for ((once = 0; once < 1; once++)) do ${act(above(place))}; done `,
     ])();
@@ -143,7 +145,7 @@ export function drawProgram(seed) {
       () => `while ${call('pidof', 'question', within(place, 'tested'))}; do :; done`,
       () => `while ${produce(within(place, 'discarded'))} | grep -q absent; do :; done`,
       () => `until [ -z "$(${ask(within(place, 'discarded'))})" ]; do :; done`,
-      () => 'tries=0; while((tries++ < 1))do :; done',
+      () => `tries=0; while((tries++ < 1))${gap}do :; done`,
     ])();
 
   /** The commands that it ends with succeed, unless they are made to fail. */
