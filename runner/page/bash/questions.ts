@@ -28,6 +28,7 @@ const questions: readonly Question[] = [
   { program: /^command$/, argument: /^-[vV]$/, answers: [1, 127] },
   { program: /^type$/, answers: [1, 127], ambiguous: [1, 127] },
   { program: /^kill$/, argument: /^-0$/, answers: [1], ambiguous: [1] },
+  { program: /^ps$/, argument: /^(?:-[a-zA-Z]*[CpqUu]|--p?pid)/, answers: [1], ambiguous: [1] },
   { program: /^getent$/, answers: [2] },
   { program: /^mountpoint$/, answers: [1, 32], ambiguous: [1] },
   {
