@@ -92,7 +92,8 @@ export function drawProgram(seed, isOldBash = false) {
       () => `\n${list(place, depth)}\n`,
       () => `( ${list(place, depth + 1)} )`,
       () => ` {${body(place, depth + 1)}} `,
-      () => ` if ${pick([`[[ -d / ]] ${gap}`, `((1))${gap}`, '{ true; } '])}then ${ask(place)}; fi `,
+      () =>
+        ` if ${pick([`[[ -d / ]] ${gap}`, `((1))${gap}`, '{ true; } '])}then ${ask(place)}; fi `,
       () => ` case a in a)${body(place, depth + 1)}esac \\\n`,
       () => ` for ((once = 0; once < 1; once++)) do ${act(above(place))}; done `,
     ])();
