@@ -12,7 +12,7 @@ import { scheduleSeeds } from '../support/seeds.ts';
 import { localShell, oldBash, remoteShell } from '../support/shell.ts';
 import { commands, data, drawProgram, failures } from './failures/shell-programs.ts';
 
-const seeds = scheduleSeeds(150, 5000);
+const seeds = scheduleSeeds(200, 5000);
 process.stdout.write(`The programs are drawn with SEED=${seeds[0]} to ${seeds.at(-1)}\n`);
 
 /** Returns the tries of a program: one without a failure, and one in which each command fails. */

@@ -1,4 +1,8 @@
 // Changes the working directory and the environment of the test's own process.
+import { tmpdir } from 'node:os';
+
+/** As the worker has found it. A file whose tests are all skipped runs no hook, so it leaves its own folder in `TMPDIR`. */
+export const firstTemporaryFolder = tmpdir();
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
