@@ -10,7 +10,7 @@ export { publishPage } from './incident/log/publish.ts';
 export { judgePasted } from './judge/judge-pasted.ts';
 export { findJudgedLines } from './judge/judged-lines.ts';
 export { judgeFirstScreen } from './judge/scenario/first-screen.ts';
-export { type Clients, withClients } from './model/clients.ts';
+export type { Clients } from './model/clients.ts';
 export type { Decision, DecisionRow, Loop } from './model/decision.ts';
 export type { Diagnostic, DiagnosticKind, Severity } from './model/diagnostic.ts';
 export type {
@@ -58,6 +58,7 @@ export type { SourceSpan } from './model/source.ts';
 export type { StaleReason } from './model/stale-reason.ts';
 export { namesNeededBy, variablesUsedBy } from './model/step-variables.ts';
 export type { Mismatch, Outcome } from './model/verdict.ts';
+export { withClients } from './page/bash/with-clients.ts';
 export { checkRunbook } from './page/check/check-runbook.ts';
 export type { Template, TemplateSection } from './page/check/template.ts';
 export { toDiagnostics } from './page/check/to-diagnostics.ts';

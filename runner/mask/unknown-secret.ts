@@ -23,13 +23,9 @@ export function mayContainUnknownSecret(step: Step, verdict: Verdict): boolean {
   );
 }
 
-/** For each time that the code sets the variable, with `=` or `read`: the variable that it copies, or undefined. */
-export function sourcesOf({ code }: Step, name: string): readonly (string | undefined)[] {
-  const copy = String.raw`"?\$\{?(\w+)\}?"?(?=[\s;&|)]|$)`;
-  const assignment = String.raw`(?:^|[\s;&|({])${name}\+?=(?:${copy})?`;
-  const reading = String.raw`\b(?:read|printf -v)\b[^\n;|<$]{0,80}\s${name}\b`;
-  const settings = code.matchAll(new RegExp(`${assignment}|${reading}`, 'g'));
-  return Array.from(settings, ([, source]) => source);
+/** For each time that the step sets the variable: the variable that it copies, or undefined. */
+export function sourcesOf({ shell }: Step, name: string): readonly (string | undefined)[] {
+  return (shell?.writes ?? []).filter((write) => write.name === name).map(({ copyOf }) => copyOf);
 }
 
 export function uses({ code }: Step, name: string): boolean {

@@ -1,5 +1,5 @@
 // The clients that run the steps which are not shell code. A client is a command that reads a step from standard input.
-import type { Runbook, Step } from './runbook.ts';
+import type { Step } from './runbook.ts';
 
 /** Commands, by the name of a language or by the value of `client=`. */
 export type Clients = Readonly<Record<string, string>>;
@@ -18,29 +18,15 @@ export function nameClient({ client, language }: Step): string {
   return client ?? language;
 }
 
-/** Returns the step with the command that `clients` names for it, if they name one. */
-export function chooseClient(step: Step, clients: Clients = {}): Step {
-  const command = findIn(clients, step);
-  return command === undefined ? step : { ...step, command };
-}
-
-export function withClients(page: Runbook, clients: Clients | undefined): Runbook {
-  if (clients === undefined) return page;
-  const choose = (step: Step): Step =>
-    chooseClient(step.undo ? { ...step, undo: choose(step.undo) } : step, clients);
-  const sections = page.sections.map((each) => ({ ...each, steps: each.steps.map(choose) }));
-  return { ...page, sections };
-}
-
 /** Returns the whole command line that reads the step. It is undefined for shell code, and for a client that nobody has named. */
 export function findCommand(step: Step): string | undefined {
-  const command = step.command ?? findIn(builtInClients, step);
+  const command = step.command ?? findClient(builtInClients, step);
   if (command === undefined || step.language !== 'sql') return command;
   // The options are long ones, so that any program other than psql refuses them.
   return `${command} --no-psqlrc --quiet --set=ON_ERROR_STOP=1 --file=-`;
 }
 
-function findIn(clients: Clients, step: Step): string | undefined {
+export function findClient(clients: Clients, step: Step): string | undefined {
   const name = nameClient(step);
   return needsClient(step) && Object.hasOwn(clients, name) ? clients[name] : undefined;
 }

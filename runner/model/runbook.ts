@@ -3,6 +3,7 @@ import type { Decision, Loop } from './decision.ts';
 import type { Expectation } from './expectation.ts';
 import type { ExpectedScreen, ScreenPatterns } from './first-screen.ts';
 import type { Parameter } from './parameter.ts';
+import type { ShellFacts, VariableRead } from './shell-facts.ts';
 import type { SourceSpan } from './source.ts';
 
 /** Effect of a step on the target, as its page states it. `unknown`: nobody has looked yet. */
@@ -51,10 +52,14 @@ export interface Step {
   readonly client?: string;
   /** The client's command, if the config names one. Added when the page is loaded, not by the parser. */
   readonly command?: string;
+  /** The variables that this command takes from the shell. */
+  readonly commandReads?: readonly VariableRead[];
   /** For SQL: its page asks for no transaction around it. */
   readonly transaction?: 'none';
   /** Only an SQL step has these. */
   readonly sql?: SqlFacts;
+  /** What its code does with the shell. Absent: nothing. */
+  readonly shell?: ShellFacts;
   /** The exact commands, as a reader would copy them, without a final newline. */
   readonly code: string;
   /** The exit codes with which its known questions, such as `grep`, say no. Absent: it has none. */

@@ -59,7 +59,6 @@ export function checkHandOver(
   ];
   const set = new Set([
     ...causing.flatMap(namesSetBy),
-    ...causing.flatMap(namesReadBy),
     ...(fixture === undefined ? [] : allSteps(fixture)).flatMap(({ captures }) => captures),
   ]);
   const key = frontMatter.alert === undefined ? 'page' : 'alert';
@@ -195,9 +194,9 @@ export function checkLeaks(
     ];
     const leaks = [
       ...namesNeededBy(step)
-        .filter((name) => !own.has(name) && variables.has(name) && !isOwnLocal(name, step))
+        .filter((name) => !own.has(name) && variables.has(name))
         .map((name) => [`$${name}`, variables.get(name)]),
-      ...[...functions].filter(([name]) => !own.has(name) && calls(step.code, name)),
+      ...[...functions].filter(([name]) => !own.has(name) && step.shell?.calls?.includes(name)),
       ...[...words].filter(([word]) => texts.some((text) => hasWords(text, word))),
     ];
     return leaks.map(([what, file]) =>
@@ -214,28 +213,8 @@ export function checkLeaks(
   });
 }
 
-/** As in `read -r FIRST OTHERS <<< "$HOSTS"`. */
-function namesReadBy({ code }: Step): readonly string[] {
-  return [...code.matchAll(/\bread(?: +-\w+)*((?: +\w+)+)/g)].flatMap(([, names = '']) =>
-    names.trim().split(/ +/),
-  );
-}
-
-function functionsOf({ code }: Step): readonly string[] {
-  return [...code.matchAll(/^\s*([A-Za-z_][\w-]*)\s*\(\)/gm)].map(([, name = '']) => name);
-}
-
-/** Only where a command begins: a test's `restart` has nothing to do with `systemctl restart`. */
-function calls(code: string, name: string): boolean {
-  const begin = '(?:^|[;&|({!`]|\\b(?:if|then|elif|else|while|until|do|time))[ \\t]*';
-  return code.includes(name) && new RegExp(`${begin}${name}(?![\\w=-])`, 'm').test(code);
-}
-
-/** Set by `for`, `read`, or an option of jq. */
-function isOwnLocal(name: string, { code }: Step): boolean {
-  return new RegExp(`(?:\\bfor|\\bread\\b[^\\n;|]*|--arg(?:json)?|\\bas) \\$?${name}\\b`).test(
-    code,
-  );
+function functionsOf({ shell }: Step): readonly string[] {
+  return shell?.functions ?? [];
 }
 
 function hasWords(text: string, words: string): boolean {

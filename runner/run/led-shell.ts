@@ -5,7 +5,8 @@ import type { PlannedPhase } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
 import { decodeArray } from '../model/shell-array.ts';
 import type { ShellParts } from '../model/shell-parts.ts';
-import { assignedNames, listCalledFunctions, mayAssign } from '../model/step-variables.ts';
+import { assignedNames } from '../model/step-variables.ts';
+import { listCalledFunctions, readShellFacts } from '../page/bash/facts.ts';
 import type { Bindings } from '../plan/walk/state.ts';
 import { bindText, readBindings } from '../shell/bindings.ts';
 import { prependKubeConfig, readClientSettings } from '../shell/client-settings.ts';
@@ -130,7 +131,8 @@ export class LedShell {
   readonly listIndirect = ({ language, code }: Step, names: readonly string[]): string[] => {
     const functions = language === 'shell' ? this.#known?.last.functions : undefined;
     const called = listCalledFunctions(code, functions ?? new Map());
-    return names.filter((name) => called.some((definition) => mayAssign(definition, name)));
+    const assigned = called.flatMap((text) => assignedNames({ shell: readShellFacts(text) }));
+    return names.filter((name) => assigned.includes(name));
   };
 
   readonly clients: ShellClients = {
@@ -185,8 +187,7 @@ export class LedShell {
     this.#isLossTold = isShellLost;
     if (before === undefined) return { ...ran, isShellLost };
     if (after === undefined) {
-      const names = step.language === 'shell' ? assignedNames(step.code) : [];
-      return { ...ran, isShellLost, unknown: names };
+      return { ...ran, isShellLost, unknown: assignedNames(step) };
     }
     const changed = differences(before, after);
     const names = changed.variables.filter((name) => !Object.hasOwn(ran.captured, name));

@@ -1,13 +1,13 @@
 // Runs one step of a plan in its shell, and takes what it has captured or set into the run.
 
 import { withheldReason } from '../mask/unknown-secret.ts';
-import { chooseClient } from '../model/clients.ts';
 import type { Observation } from '../model/observation.ts';
 import { isTeardown, ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import { isReservedVariable } from '../model/reserved-variables.ts';
 import type { Step } from '../model/runbook.ts';
 import { assignedNames } from '../model/step-variables.ts';
 import type { Verdict } from '../model/verdict.ts';
+import { chooseClient } from '../page/bash/with-clients.ts';
 import type { RunbookLimit } from '../shell/attempt-limit.ts';
 import { executeStep } from '../shell/execute-step.ts';
 import { readVariables } from '../shell/kept-variables.ts';
@@ -159,7 +159,7 @@ async function keepVariables(
     isTeardown(each) && ownerOf(each.kind) === ownerOf(phase.kind);
   const isNeeded = !isTeardown(phase) && plan.phases.some(isOwnTeardown);
   if (!isNeeded || step.language !== 'shell' || step.background !== undefined) return;
-  const names = assignedNames(step.code).filter((name) => !isReservedVariable(name));
+  const names = assignedNames(step).filter((name) => !isReservedVariable(name));
   values.keep(phase, await readVariables(names, session));
 }
 

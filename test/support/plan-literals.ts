@@ -1,8 +1,10 @@
 // Plans written down in code, for tests of the phases behind the parser.
+
 import type { Expectation, TextLine } from '../../runner/model/expectation.ts';
 import type { Plan, PlannedPhase } from '../../runner/model/plan.ts';
 import type { Runbook, Step } from '../../runner/model/runbook.ts';
 import type { SourceSpan } from '../../runner/model/source.ts';
+import { withShellFacts } from '../../runner/page/parse/shell-facts.ts';
 
 export type StepSketch = string | (Partial<Step> & { readonly code: string });
 
@@ -10,7 +12,7 @@ export type StepSketch = string | (Partial<Step> & { readonly code: string });
 export function sketchStep(sketch: StepSketch, index = 0): Step {
   const given = typeof sketch === 'string' ? { code: sketch } : sketch;
   const line = 10 + index * 10;
-  return {
+  return withShellFacts({
     id: `step-${index + 1}`,
     title: 'Sketched',
     language: 'shell',
@@ -21,7 +23,7 @@ export function sketchStep(sketch: StepSketch, index = 0): Step {
     expectations: [exitCode(0, line)],
     captures: [],
     ...given,
-  };
+  });
 }
 
 export function exitCode(code: number, line = 10): Expectation {

@@ -5,10 +5,6 @@ import { exportedNames } from '../../model/step-variables.ts';
 import { readStateUse } from '../../page/check/shell/state-use.ts';
 import type { Diagnosis } from './diagnosis.ts';
 
-/** Matches a call of a script, such as `sh tool.sh`, `./restart`, `bin/fix.py` or `make deploy`. */
-const runsScript =
-  /(?:^|[;&|(\n])\s*(?:(?:ba|z)?sh|python3?|make|\.{1,2}\/\S+|[\w./-]+\.(?:sh|py))(?:\s|$)/;
-
 export interface Environment {
   /** Variables that programs may read: those that steps have exported, and those of the target. */
   readonly names: readonly string[];
@@ -24,10 +20,10 @@ export function findEnvironment(
   { plan, next }: Diagnosis,
 ): Environment {
   const scripts = step.isByHand ? [] : earlier.filter(({ language }) => language === 'shell');
-  const exported = [...new Set(scripts.flatMap(({ code }) => exportedNames(code)))];
+  const exported = [...new Set(scripts.flatMap(exportedNames))];
   const ofTarget = step.isByHand ? [] : Object.keys(plan.target?.env ?? {});
   // The runner exports parameters and captures too, and a team's own script may rely on that.
-  const given = runsScript.test(step.code) && !step.isByHand ? Object.keys(next.values) : [];
+  const given = step.shell?.readsEnvironment && !step.isByHand ? Object.keys(next.values) : [];
   const loaders = scripts.flatMap(({ code }) =>
     [...readStateUse(code).settings]
       .filter(([setting]) => /^(?:source|eval) /.test(setting))

@@ -96,7 +96,7 @@ export class Inquiry {
       values,
       shell: await read([...new Set(['PWD', ...usedNames(step), ...this.#exported])]),
     };
-    if (step.language === 'shell') this.#exported.push(...exportedNames(step.code));
+    this.#exported.push(...exportedNames(step));
   };
 
   /** Returns the reason to stop at a read-only step, or undefined if it may run. */

@@ -1,10 +1,10 @@
 // Describes the step at which a diagnosis has stopped, in a form that can be pasted into a new shell.
 
 import * as shlex from 'shlex';
-import { chooseClient } from '../../model/clients.ts';
 import type { Step } from '../../model/runbook.ts';
 import { decodeArray } from '../../model/shell-array.ts';
 import { describeClass } from '../../model/step-class.ts';
+import { chooseClient } from '../../page/bash/with-clients.ts';
 import { safeLines } from '../../results/report/safe-lines.ts';
 import { composeCommand } from '../log/command.ts';
 import { describeDialect } from '../log/needs.ts';
@@ -39,8 +39,6 @@ interface Inheritance extends StepValues {
 
 /** Matches a command that changes the directory, such as `cd /srv`. */
 const changesDirectory = /(?:^|[;&\n])\s*(?:cd|pushd)\s/;
-/** Matches the name in the definition of a function, such as `drain` in `drain() {`. */
-const functionName = /[\w-]+(?=\s*\(\)\s*[{(])/g;
 
 /** Returns undefined if the page has ended, or has handed over to a person. */
 export function describeNextStep(
@@ -71,9 +69,8 @@ export function describeNextStep(
 
 /** Returns the functions that earlier steps define and this one calls. A new shell does not have them. */
 function listCalledFunctions(step: Step, earlier: readonly Step[]): readonly string[] {
-  const words = new Set(step.code.split(/[\s;&|()`]+/));
-  const defined = earlier.flatMap(({ code }) => code.match(functionName) ?? []);
-  return defined.filter((name) => words.has(name));
+  const defined = earlier.flatMap(({ shell }) => shell?.functions ?? []);
+  return defined.filter((name) => step.shell?.calls?.includes(name));
 }
 
 function writeBlocks(

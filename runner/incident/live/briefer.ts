@@ -130,7 +130,7 @@ export class Briefer {
     this.#noteBindings(elements);
     this.#of.variables.overwrite(new Map(Object.entries(elements)));
     if (procedure === undefined && step.each === undefined) return;
-    const written = assignedNames(step.code).filter((name) => this.#assigned.has(name));
+    const written = assignedNames(step).filter((name) => this.#assigned.has(name));
     const used = usedNames(step);
     for (const name of [...step.captures, ...written])
       if (!used.includes(name) && step.skipReason === undefined) this.#stale.add(name);
@@ -217,11 +217,11 @@ export class Briefer {
     );
   }
 
-  noteRun({ code }: Step, { changed, unknown = [], captured, report }: RanStep): void {
+  noteRun(step: Step, { changed, unknown = [], captured, report }: RanStep): void {
     const set = [...Object.keys(captured), ...(changed?.variables.keys() ?? [])];
     for (const name of set) this.#assigned.add(name);
     // A step may have given a variable the value that it had.
-    const written = report.outcome === 'pass' ? assignedNames(code) : [];
+    const written = report.outcome === 'pass' ? assignedNames(step) : [];
     for (const name of [...set, ...written]) this.#noteSet(name);
     for (const name of unknown) this.#lostVariables.add(name);
     for (const name of changed?.functions ?? []) this.#lostFunctions.delete(name);

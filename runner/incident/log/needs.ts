@@ -3,7 +3,7 @@ import { findCommand } from '../../model/clients.ts';
 import { allSteps, includeUndos } from '../../model/outline.ts';
 import type { Parameter } from '../../model/parameter.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
-import { namesNeededBy } from '../../model/step-variables.ts';
+import { assignedNames, namesComparedBy, namesNeededBy } from '../../model/step-variables.ts';
 import { listRequiredNames, usedNames } from '../../model/used-names.ts';
 import { secretNames } from '../../plan/secrets.ts';
 import { listCaptures } from '../../plan/walk/program.ts';
@@ -37,9 +37,9 @@ export function listNeeds(
   const whole = joinCommands(steps);
   const hasCommands = first.language !== 'text' || first.isByHand;
   const inCode = hasCommands
-    ? [...usedNames(whole), ...listUnspokenNames({ ...first, code: whole.code }, page)]
+    ? [...usedNames(whole), ...listUnspokenNames({ ...first, shell: whole.shell ?? {} }, page)]
     : [];
-  const inExpectations = namesNeededBy({ ...first, code: '', each: [] });
+  const inExpectations = namesComparedBy(first);
   const required = listRequiredNames(whole);
 
   return [...new Set([...inCode, ...inExpectations])].flatMap((name): Need | [] => {
@@ -73,11 +73,16 @@ function readSurroundings(step: Step, page: Runbook) {
   return { loops: each, earlier };
 }
 
-/** Returns one step that has the commands of all, without the table, loops and captures that may name other variables. */
+/** Returns one step that reads what all of them do, without the table, loops and captures that may name other variables. */
 function joinCommands(steps: readonly [Step, ...Step[]]): Step {
   const { decision: _, ...first } = steps[0];
-  const code = steps.map((step) => step.code).join('\n');
-  return { ...first, code, each: [], captures: [], risk: 'unclassed' };
+  const reads = steps.flatMap(({ shell }, index) => {
+    const assigned = steps.slice(0, index).flatMap(assignedNames);
+    return (shell?.reads ?? []).filter(({ name }) => !assigned.includes(name));
+  });
+  const readsEnvironment = steps.some(({ shell }) => shell?.readsEnvironment);
+  const shell = { reads, ...(readsEnvironment && { readsEnvironment }) };
+  return { ...first, shell, each: [], captures: [], risk: 'unclassed' };
 }
 
 /**
@@ -88,15 +93,13 @@ function findSource(
   name: string,
   earlier: readonly Step[],
 ): 'assignment' | 'capture' | 'possible-capture' | undefined {
-  const last = earlier.findLast((step) => assigns(step, name) || listCaptures(step).includes(name));
+  const last = earlier.findLast((step) =>
+    [...assignedNames(step), ...listCaptures(step)].includes(name),
+  );
   if (last === undefined) return undefined;
   if (!listCaptures(last).includes(name)) return 'assignment';
   return last.captures.includes(name) && !last.each ? 'capture' : 'possible-capture';
 }
-
-/** Matches a command that runs a team's own file, such as `./deploy.sh`, `bash bin/check` or `make`, or that prints its environment. */
-const readsEnvironment =
-  /(?:^|[;&|(])\s*(?:[.~]{1,2}\/\S|(?:(?:ba)?sh|python3?|node|source|\.) +[^\s<-]|(?:make|envsubst|printenv)\b)/m;
 
 /** Matches the variables by which well-known clients find their server, such as `PGHOST` or `KUBECONFIG`. */
 const clientSetting = /^(?:PG|KUBE|(?:AWS|DOCKER|ETCDCTL|MYSQL|REDISCLI|VAULT)_)/;
@@ -108,7 +111,7 @@ const clientSetting = /^(?:PG|KUBE|(?:AWS|DOCKER|ETCDCTL|MYSQL|REDISCLI|VAULT)_)
 function listUnspokenNames(step: Step, page: Runbook): readonly string[] {
   if (step.isByHand) return [];
   const parameters = (page.runbook?.parameters ?? []).map(({ name }) => name);
-  if (!readsEnvironment.test(step.code))
+  if (!step.shell?.readsEnvironment)
     return parameters.filter(
       (name) => clientSetting.test(name) || listUnusedNames(page).includes(name),
     );
@@ -152,13 +155,4 @@ export function describeDialect(step: Step): Dialect {
   }
   const client = dialect.client && `${dialect.client} --single-transaction`;
   return { client, opening: open(isReadOnly ? 'SET TRANSACTION READ ONLY; ' : '') };
-}
-
-/** Returns whether a command of the step assigns the variable. `env NAME=…` does not, nor does `NAME=$NAME` in a here-document. */
-function assigns({ code, language }: Step, name: string): boolean {
-  if (language === 'sql') return false;
-  const start = String.raw`(?:^|[;&|{]|\b(?:then|else|do|export))\s*`;
-  return (
-    code.includes(`${name}=`) && new RegExp(`${start}${name}=(?!"?\\$${name}"?$)`, 'm').test(code)
-  );
 }

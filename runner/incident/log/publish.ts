@@ -1,6 +1,7 @@
 // Reduces a page to what a browser needs to follow it.
 
 import type { Runbook, Step } from '../../model/runbook.ts';
+import type { ShellFacts } from '../../model/shell-facts.ts';
 import { withRecognisedChanges } from '../../page/check/changes/recognise.ts';
 import { outgoingLinks } from '../../plan/library.ts';
 import type { PublishedPage } from './library.ts';
@@ -21,12 +22,25 @@ export function publishPage(
 
 /** The browser shows no positions, and equal ones compress well. A row's last cell is also its title. */
 function trimStep(step: Step): Step {
-  const { span, decision, undo } = step;
+  const { span, decision, undo, shell } = step;
   const rows = decision?.rows.map((row) => ({ ...row, span, cells: row.cells.slice(0, -1) }));
   return {
     ...step,
     expectations: step.expectations.map((expectation) => ({ ...expectation, span })),
     ...(rows && { decision: { ...decision, rows, span } }),
+    ...(shell && { shell: trimFacts(shell) }),
     ...(undo && { undo: trimStep(undo) }),
   };
+}
+
+/** The browser only follows variables from one step to the next. */
+function trimFacts({
+  calls: _,
+  functions: __,
+  loaders: ___,
+  writes,
+  ...facts
+}: ShellFacts): ShellFacts {
+  const kept = writes?.filter(({ isTemporary }) => !isTemporary).map(({ name }) => ({ name }));
+  return kept?.length ? { ...facts, writes: kept } : facts;
 }

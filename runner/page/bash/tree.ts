@@ -16,7 +16,7 @@ type Code = Statement | Statement['command'];
 /** Each command is asked about many times, and finding its children is most of that work. */
 const knownChildren = new WeakMap<SyntaxNode, readonly SyntaxNode[]>();
 
-function listChildren(node: SyntaxNode): readonly SyntaxNode[] {
+export function listChildren(node: SyntaxNode): readonly SyntaxNode[] {
   const children = knownChildren.get(node) ?? findChildren(node);
   knownChildren.set(node, children);
   return children;

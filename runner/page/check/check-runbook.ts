@@ -1,8 +1,10 @@
 // Lints a parsed page. The rules are in `rules/`.
-import { type Clients, withClients } from '../../model/clients.ts';
+
+import type { Clients } from '../../model/clients.ts';
 import type { Diagnostic, Severity } from '../../model/diagnostic.ts';
 import { includeUndos } from '../../model/outline.ts';
 import type { Runbook } from '../../model/runbook.ts';
+import { withClients } from '../bash/with-clients.ts';
 import { tracePage } from './changes/recognise.ts';
 import { checkCodes } from './codes.ts';
 import { type Rule, type Script, splitLines } from './rule.ts';

@@ -1,4 +1,5 @@
 // Converts fences to steps and attaches the expectations that follow them. One instance per page.
+
 import type { Expectation } from '../../model/expectation.ts';
 import type { SectionRole, Step } from '../../model/runbook.ts';
 import type { SourceSpan } from '../../model/source.ts';
@@ -13,6 +14,7 @@ import { reportLanguage } from './language.ts';
 import { reportUnreadWord } from './near-misses.ts';
 import type { PlacedCapture, PlacedStep } from './placed-step.ts';
 import { attachDecision, reportPlaces, settleQuestions } from './places.ts';
+import { withShellFacts } from './shell-facts.ts';
 import { spanInLine } from './source-text.ts';
 import { markSqlSizes } from './sql-sizes.ts';
 import { type Block, isMarkedFence, isUndoFence, kindOf, withoutMark } from './step-block.ts';
@@ -206,7 +208,7 @@ export class StepReader {
     const id = name ?? `step-${this.#count}`;
     this.#noteName(id, (name && attributes.spans.get('name')) || fallback);
     const { risk, timeoutMs, eventually, stays, background, skipReason } = attributes;
-    const step: Step = {
+    const step = withShellFacts({
       title,
       risk,
       timeoutMs,
@@ -223,7 +225,7 @@ export class StepReader {
       ...readNotes(attributes),
       captures: [],
       ...own(id),
-    };
+    });
     this.#placed.push({ step, role, spans: attributes.spans, captures: [] });
     return step;
   }

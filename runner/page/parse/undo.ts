@@ -6,6 +6,7 @@ import { readAttributes, type StepAttributes } from './attributes.ts';
 import type { Report } from './diagnostics.ts';
 import { type Fence, fenceLine } from './fence.ts';
 import type { PlacedStep } from './placed-step.ts';
+import { withShellFacts } from './shell-facts.ts';
 import { type Block, findUndoWord } from './step-block.ts';
 import { ownExpectations } from './step-expectations.ts';
 
@@ -43,7 +44,7 @@ export function attachUndo(
       report('parse/undo', span, 'An undo is a change, so it cannot be `read-only`');
   }
   const change = above.step;
-  const undo: Step = {
+  const undo = withShellFacts({
     id: attributes.name ?? `undo-${change.id}`,
     title: change.title,
     language: block.language,
@@ -57,7 +58,7 @@ export function attachUndo(
     ...readPeople(attributes),
     expectations: ownExpectations(attributes, fenceLine(fence)),
     captures: [],
-  };
+  });
   Object.assign(change, { undo });
   return { ...above, step: undo, spans };
 }

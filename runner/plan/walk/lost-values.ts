@@ -1,6 +1,6 @@
 // Finds the variables that a change has left in doubt, because it did not run to its end.
 import type { Step } from '../../model/runbook.ts';
-import { exportedNames, mayAssign } from '../../model/step-variables.ts';
+import { assignedNames, exportedNames } from '../../model/step-variables.ts';
 import { usedNames } from '../../model/used-names.ts';
 import type { Bindings } from './state.ts';
 
@@ -22,20 +22,19 @@ export function listLostNames(
   step: Step,
   { before, after, isShellLost, indirect }: FailedTry,
 ): readonly string[] {
-  const { code, undo, captures } = step;
+  const { undo, captures } = step;
   if (undo === undefined) return [];
-  const needed = new Set([...usedNames(undo), ...exportedNames(code)]);
+  const needed = new Set([...usedNames(undo), ...exportedNames(step)]);
   return [...needed].filter((name) => {
     const value = after[name] ?? null;
     if (value !== (before[name] ?? null)) return false;
     if (captures.includes(name)) return true;
-    if (!mayAssign(code, name) && !indirect.includes(name)) return false;
-    return value === null ? isShellLost : !isSpelledOut(code, name, value);
+    if (!assignedNames(step).includes(name) && !indirect.includes(name)) return false;
+    return value === null ? isShellLost : !isSpelledOut(step, name, value);
   });
 }
 
 /** Returns whether the code assigns this very value, as in `LIMIT=5`. Then an unchanged value is the right one. */
-function isSpelledOut(code: string, name: string, value: string): boolean {
-  const words = code.split(/[\s;&|()]+/);
-  return ['', '"', "'"].some((quote) => words.includes(`${name}=${quote}${value}${quote}`));
+function isSpelledOut({ shell }: Step, name: string, value: string): boolean {
+  return (shell?.writes ?? []).some((write) => write.name === name && write.value === value);
 }

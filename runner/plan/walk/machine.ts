@@ -125,7 +125,7 @@ function moveToStep(draft: Draft): void {
     else if (nextLoop !== undefined) enterLoop(draft, nextLoop);
     else if (step !== undefined) {
       shadow(draft, listCaptures(step), 'binding');
-      shadow(draft, assignedNames(step.code), 'assignment');
+      shadow(draft, assignedNames(step), 'assignment');
       return;
     } else if (program.source.undoneSteps) beginUndo(draft, 'request', state.changes.toReversed());
     else returnToCaller(draft);
@@ -154,7 +154,7 @@ function noteStep(draft: Draft, result: StepResult): void {
   const { outcome, captured = {}, undoValues = {}, lostNames = [], caveat } = result;
   const { state, program, step, file } = draft;
   const elements = listElements(state);
-  const set = [...step.captures, ...Object.keys(captured), ...assignedNames(step.code)];
+  const set = [...step.captures, ...Object.keys(captured), ...assignedNames(step)];
   const handed = [...set, ...Object.keys(elements)].filter(
     (name) => program.handed.has(name) && !state.assigned.includes(name),
   );

@@ -2,7 +2,7 @@
 import type { Change } from '../../model/change.ts';
 import type { Procedure } from '../../model/route.ts';
 import type { Step } from '../../model/runbook.ts';
-import { namesNeededBy } from '../../model/step-variables.ts';
+import { namesComparedBy } from '../../model/step-variables.ts';
 import { listRequiredNames, usedNames } from '../../model/used-names.ts';
 import type { Program } from './program.ts';
 import type { LoopFrame, UndoFrame, Values, WalkState } from './state.ts';
@@ -72,7 +72,7 @@ function findStepPosition(program: Program, state: WalkState): Position | undefi
   const undoNames = step.undo && [
     'PWD',
     ...usedNames(step.undo),
-    ...namesNeededBy({ ...step.undo, code: '' }),
+    ...namesComparedBy(step.undo),
     ...Object.keys(elements),
     ...body.parameters.map(({ name }) => name),
     ...program.source.parameters,

@@ -69,7 +69,7 @@ export class Program {
     this.exported = new Set([
       ...this.scoped,
       ...all.flatMap(listCaptures),
-      ...all.flatMap(({ language, code }) => (language === 'shell' ? exportedNames(code) : [])),
+      ...all.flatMap(exportedNames),
     ]);
   }
 

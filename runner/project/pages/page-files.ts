@@ -3,13 +3,14 @@
 import { relative, resolve } from 'node:path';
 import { UserError } from '../../errors.ts';
 import { jqProblem } from '../../judge/jq/jq.ts';
-import { type Clients, withClients } from '../../model/clients.ts';
+import type { Clients } from '../../model/clients.ts';
 import type { Diagnostic } from '../../model/diagnostic.ts';
 import { allSteps, includeUndos } from '../../model/outline.ts';
 import type { WorkingFolder } from '../../model/plan.ts';
 import type { Runbook } from '../../model/runbook.ts';
 import type { SiteLayout } from '../../model/site.ts';
 import type { SourceSpan } from '../../model/source.ts';
+import { withClients } from '../../page/bash/with-clients.ts';
 import type { CheckOptions } from '../../page/check/check-runbook.ts';
 import type { Template } from '../../page/check/template.ts';
 import { readPageBytes } from '../../page/page-bytes.ts';

@@ -10,9 +10,6 @@ import { readVariables } from '../../shell/kept-variables.ts';
 import type { Session } from '../../shell/session.ts';
 import { readState } from '../../shell/shell-state.ts';
 
-/** Matches a command that may set any variable, such as `source production.env` or `export $(cat .env)`. */
-const loadsVariables = /(?:^|[;&|({]|\b(?:then|do))\s*(?:\.\s|source\s|eval\s|export\s+"?\$)/m;
-
 export class UndeclaredSecrets {
   readonly #masker: Masker;
   readonly #hasOtherHost: boolean;
@@ -25,7 +22,7 @@ export class UndeclaredSecrets {
 
   /** Returns whether the step may print a secret that is known only once its shell has been asked. */
   maySet(step: Step): boolean {
-    return step.language === 'shell' && (loadsVariables.test(step.code) || this.#assigns(step));
+    return step.language === 'shell' && (step.shell?.loaders !== undefined || this.#assigns(step));
   }
 
   /** To be called after the step. Resolves to false if it has set a secret that cannot be read any more. */
@@ -33,7 +30,7 @@ export class UndeclaredSecrets {
     if (step.background !== undefined || session.isLost) return !this.#assigns(step);
     const isNewLogin = this.#hasOtherHost && !this.#asked.has(session);
     this.#asked.add(session);
-    if (isNewLogin || loadsVariables.test(step.code)) {
+    if (isNewLogin || step.shell?.loaders !== undefined) {
       this.#masker.learnVariables((await readState(session))?.values ?? []);
       return true;
     }

@@ -6,7 +6,7 @@ import type { StepReport } from '../../../model/report.ts';
 import { stepKey } from '../../../model/route.ts';
 import type { Step } from '../../../model/runbook.ts';
 import { classOf } from '../../../model/step-class.ts';
-import { mayAssign } from '../../../model/step-variables.ts';
+import { assignedNames } from '../../../model/step-variables.ts';
 import type { Halt } from '../../../plan/walk/draft.ts';
 import { mapBindings } from '../../../plan/walk/map-values.ts';
 import type { Destination } from '../../../plan/walk/seek.ts';
@@ -229,7 +229,7 @@ function markUnread(
   const { change } = described;
   if (change === undefined || !isShellLost || report.outcome !== 'pass') return described;
   const unread = Object.keys(change.values).filter(
-    (name) => mayAssign(step.code, name) || change.indirect?.includes(name),
+    (name) => assignedNames(step).includes(name) || change.indirect?.includes(name),
   );
   const omitUnread = <Value>(all: Readonly<Record<string, Value>> = {}) =>
     Object.fromEntries(Object.entries(all).filter(([name]) => !unread.includes(name)));

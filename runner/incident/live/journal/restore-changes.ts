@@ -114,7 +114,7 @@ function listWithheldNames(
   const needed = [
     ...(Object.hasOwn(saved, 'PWD') ? ['PWD'] : []),
     ...(undo ? usedNames(undo) : []),
-    ...steps.flatMap(({ code }) => exportedNames(code)),
+    ...steps.flatMap(exportedNames),
   ];
   const isOfStep = (name: string): boolean =>
     program.written.has(name) || Object.hasOwn(saved, name) || Object.hasOwn(given, name);

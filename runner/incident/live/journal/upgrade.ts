@@ -1,6 +1,8 @@
 // Reads the lines that release 0.3.0 has written into a journal as today's entries. A later release may have added to it.
+
 import * as z from 'zod';
 import { assignedNames } from '../../../model/step-variables.ts';
+import { readShellFacts } from '../../../page/bash/facts.ts';
 
 const text = z.string();
 const placed = z.looseObject({
@@ -142,7 +144,8 @@ class Upgrade {
   /** The first journals say nothing about the shell, so all that a step assigns is lost. */
   #guessShell(old: OldLine<'finished'>): object | undefined {
     if (old['class'] !== undefined) return undefined;
-    const lost = assignedNames(old.code).filter((name) => !this.#names.has(name));
+    const assigned = assignedNames({ shell: readShellFacts(old.code) });
+    const lost = assigned.filter((name) => !this.#names.has(name));
     return { variables: Object.fromEntries(lost.map((name) => [name, null])), functions: [] };
   }
 

@@ -1,5 +1,6 @@
 import { isChange } from '../../../model/step-class.ts';
 import { usedNames } from '../../../model/used-names.ts';
+import { readShellFacts } from '../../bash/facts.ts';
 import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
 
 /** What a step sets is saved when it ends. A value that it reads only for its undo could be on disk before it begins. */
@@ -13,8 +14,9 @@ export function* unsavedOldState({ scripts, lines }: CheckedPage): Iterable<Viol
       const [name = ''] = text.split('=');
       if (substitutions.length === 0 || !needed.includes(name)) continue;
       const goesOn = own.some(({ words }) => (words[0]?.start ?? 0) >= end);
-      const usedLater = usedNames({ ...step, code: step.code.slice(end) });
-      if (!goesOn || usedLater.includes(name)) continue;
+      // If the rest of the step needs the value too, it belongs to the change itself.
+      const { reads = [] } = readShellFacts(`${step.code.slice(0, start)}:${step.code.slice(end)}`);
+      if (!goesOn || reads.some((read) => read.name === name)) continue;
       yield {
         code: 'check/unsaved-old-state',
         span: codeSpan(lines, step, { start, end }),

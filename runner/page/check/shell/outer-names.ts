@@ -4,8 +4,6 @@ import { isReservedVariable } from '../../../model/reserved-variables.ts';
 import type { Runbook, Step } from '../../../model/runbook.ts';
 import { namesSetBy } from '../../../model/step-variables.ts';
 import { listUnguardedNames } from '../../../model/used-names.ts';
-import { readCommands } from './commands.ts';
-import { isLoader } from './loaders.ts';
 import { readStateUse } from './state-use.ts';
 import type { Offsets } from './trace.ts';
 
@@ -24,20 +22,19 @@ export interface OuterNames {
 
 export function findOuterNames(page: Runbook): OuterNames {
   const steps = includeUndos(allSteps(page));
-  const scripts = steps
-    .filter(({ language, isByHand }) => language === 'shell' && !isByHand)
-    .map((step) => ({ step, use: readStateUse(step.code), commands: readCommands(step.code) }));
+  const scripts = steps.filter(({ language, isByHand }) => language === 'shell' && !isByHand);
   const known = new Set([
     ...(page.runbook?.parameters ?? []).map(({ name }) => name),
     ...steps.flatMap(namesSetBy),
-    ...scripts.flatMap(({ use }) => [...use.defined].map((name) => name.slice(1))),
   ]);
-  const hasLoader = scripts.some(({ commands }) => commands.some(isLoader));
+  const hasLoader = scripts.some(({ shell }) => shell?.loaders !== undefined);
   const byStep = new Map<Step, Map<string, Offsets>>();
-  for (const { step, use } of scripts) {
-    for (const name of listUnguardedNames(step)) {
-      const at = use.needed.get(`$${name}`);
-      if (at === undefined || known.has(name) || !isPlainName(name)) continue;
+  for (const step of scripts) {
+    const unknown = listUnguardedNames(step).filter((name) => !known.has(name));
+    for (const name of unknown.filter(isPlainName)) {
+      // Code that the step hands to another shell has no such place, and may find the variable there.
+      const at = readStateUse(step.code).needed.get(`$${name}`);
+      if (at === undefined) continue;
       // An earlier command of the step may be the one that loads it.
       if (hasLoader && /[;&|\n]/.test(step.code.slice(0, at.start))) continue;
       byStep.set(step, (byStep.get(step) ?? new Map()).set(name, at));

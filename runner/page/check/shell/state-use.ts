@@ -1,5 +1,8 @@
 // What a step leaves behind in its shell, and what it expects to find there.
+
 import { type Command, parse, type SyntaxNode } from 'unbash';
+import { listAssigned } from '../../bash/assignments.ts';
+import { listChildren } from '../../bash/tree.ts';
 import type { Offsets } from './trace.ts';
 
 /** Names are written as they are used: `$name` for a variable, `name` for a function or an alias. */
@@ -27,8 +30,7 @@ export function readStateUse(code: string): StateUse {
     settings: new Map(),
     made: new Set(),
   };
-  // The parser makes child nodes on demand; as JSON they are all there.
-  visit(JSON.parse(JSON.stringify(parse(code))), { use, own: new Set(), isLasting: true });
+  visit(parse(code), { use, own: new Set(), isLasting: true });
   return use;
 }
 
@@ -39,25 +41,28 @@ function visit(node: SyntaxNode, outer: StateScope): void {
     (node.type === 'Pipeline' && node.commands.length > 1);
   const place = isApart || isBackground ? { ...outer, isLasting: false } : outer;
   if (node.type === 'Function') define(node.name.value, outer);
-  else if (node.type === 'For') {
+  else if (node.type === 'For' || node.type === 'Select') {
     for (const word of node.wordlist ?? []) visit(word, place);
-    define(`$${node.name.value}`, place);
+    defineVariables(node, place);
   } else if (node.type === 'SimpleExpansion') need(node.text, node, place);
   else if (node.type === 'ParameterExpansion') need(`$${node.parameter}`, node, place);
   else if (node.type === 'ArithmeticWord') need(`$${/\w+/.exec(node.value)}`, node, place);
   else if (node.type === 'Assignment' && node.append) need(`$${node.name}`, node, place);
   else if (node.type === 'ArithmeticBinary' && node.operator === '=' && 'value' in node.left) {
     visit(node.right, place);
-    define(`$${node.left.value}`, place);
+    defineVariables(node, place);
   }
-  for (const child of Object.values(node).flat())
-    if (typeof child === 'object' && child?.type !== undefined) visit(child, place);
+  for (const child of listChildren(node)) visit(child, place);
   if (node.type === 'Assignment') place.own.add(`$${node.name}`);
-  if (node.type === 'ParameterExpansion' && node.operation?.operator.endsWith('='))
-    define(`$${node.parameter}`, place);
+  defineVariables(node, place);
   if (node.type === 'Command') noteCommand(node, place);
   if (node.type.endsWith('Command')) define('$?', place);
   if (isBackground) for (const name of ['$!', 'wait', 'jobs']) define(name, outer);
+}
+
+function defineVariables(node: SyntaxNode, place: StateScope): void {
+  for (const { name, extent } of listAssigned(node))
+    if (extent !== 'command') define(`$${name}`, place);
 }
 
 function define(name: string, { use, own, isLasting }: StateScope): void {
@@ -77,11 +82,7 @@ function noteCommand(node: Command, place: StateScope): void {
     return part.type === 'Word' ? part.value : [];
   });
   const names = args.filter((word) => /^[A-Za-z_]\w*$/.test(word));
-  if (/^(?:|export|declare|typeset|readonly|local|read|mapfile|readarray)$/.test(program))
-    for (const name of names) define(`$${name}`, place);
-  else if (program === 'printf' && args[0] === '-v') define(`$${args[1]}`, place);
-  else if (program === 'alias' || program === 'let')
-    for (const word of args) define((program === 'let' ? '$' : '') + word.split('=')[0], place);
+  if (program === 'alias') for (const word of args) define(word.replace(/=.*/s, ''), place);
   const { settings, made } = place.use;
   for (const [setting, isUndone] of listSettings(program, args, names)) {
     made.add(setting);

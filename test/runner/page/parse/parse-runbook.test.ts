@@ -72,6 +72,7 @@ node-1  <PID integer above 4>  \\<none>
       language: 'shell',
       code: 'cluster status   # with a comment\n  echo "indented"\n',
       codeLine: 15,
+      shell: { calls: ['cluster', 'echo'] },
       span: { line: 14, column: 1, endLine: 18, endColumn: 4 },
       risk: 'unclassed',
       timeoutMs: 90_000,

@@ -33,7 +33,7 @@ test('a given value overrules the alert further down, and a default does not', (
 
 test('a page’s own value comes before the result of an earlier call', () => {
   const top = page(ask('ask', 'q.md') + ask('inner', 'r.md'), { NODE: 'default: own' });
-  expect(walkPages([top, look('find NODE=left'), fix], { prints }).ran).toContain('fix own');
+  expect(walkPages([top, look('find && NODE=left'), fix], { prints }).ran).toContain('fix own');
 });
 
 const remedy = `<a id="before"></a>\n\n### Fix\n\n${change('fix $NODE')}`;

@@ -9,10 +9,13 @@ const capture = (step: string, name: string) =>
 const fix = (keys: string) => page(change('fix $NODE'), { NODE: keys });
 
 test('a linked page replaces no value of its caller, and leaves its other results', () => {
-  const caller = page(look('mine WORK=1') + ask('ask') + change('wipe $NODE $WORK $FOUND $SIZE'), {
-    NODE: 'default: a',
-  });
-  const linked = page(capture('node', 'NODE') + look('own WORK=2 FOUND=$NODE'), {
+  const caller = page(
+    look('mine && WORK=1') + ask('ask') + change('wipe $NODE $WORK $FOUND $SIZE'),
+    {
+      NODE: 'default: a',
+    },
+  );
+  const linked = page(capture('node', 'NODE') + look('own && WORK=2 && FOUND=$NODE'), {
     SIZE: 'default: big',
   });
   expect(walkPages([caller, linked], { prints: { ...prints, node: ['c'] } }).ran).toMatch(
@@ -25,7 +28,7 @@ test('a result is replaced by the next call, unless the caller has set it since'
     walkPages([ask('ask') + between + ask('again'), capture('find', 'FOUND')], {
       prints: { ...prints, find: ['x', 'y'] },
     }).shell['FOUND'];
-  expect([run(''), run(look('set FOUND=mine'))]).toEqual(['y', 'mine']);
+  expect([run(''), run(look('set && FOUND=mine'))]).toEqual(['y', 'mine']);
 });
 
 test('a default neither reaches the next page, nor replaces a variable of the environment', () => {
@@ -49,7 +52,7 @@ test.each([
     { labels: { node: 'hit' }, prints: { ask: ['bad found', ''] } },
     'found',
   ],
-  ['an assignment', look('set NODE=set') + ask('ask'), {}, 'set'],
+  ['an assignment', look('set && NODE=set') + ask('ask'), {}, 'set'],
   ['the element', loop() + ask('ask'), { shell: { NODES: 'x' } }, 'x'],
   [
     'what the caller gave',
@@ -108,24 +111,24 @@ test.each([
 
 test.each([
   [
-    'open DIR=$NODE',
+    'open && DIR=$NODE',
     'close $DIR $HOME',
-    'open DIR=a, fix a, fix a, open DIR=b, fix b',
+    'open && DIR=a, fix a, fix a, open && DIR=b, fix b',
     [
       { NODE: 'a', DIR: 'a' },
       { NODE: 'b', DIR: 'b' },
     ],
   ],
   [
-    'open DIR=one',
+    'open && DIR=one',
     'close $DIR',
-    'open DIR=one, fix one, fix one, fix one',
+    'open && DIR=one, fix one, fix one, fix one',
     [{ NODE: 'b', DIR: 'one' }],
   ],
   [
-    'open DIR=one',
+    'open && DIR=one',
     'close $NODE',
-    'open DIR=one, fix one, fix one, fix one',
+    'open && DIR=one, fix one, fix one, fix one',
     [
       { NODE: 'a', DIR: 'one' },
       { NODE: 'b', DIR: 'one' },
@@ -152,7 +155,7 @@ test.each([
 
 test('Setup runs again for another element also if the page does not declare it', () => {
   const { ran } = walkPages(
-    [loop() + ask('ask'), `${change('fix $DIR')}## Setup\n\n${look('open DIR=$NODE')}`],
+    [loop() + ask('ask'), `${change('fix $DIR')}## Setup\n\n${look('open && DIR=$NODE')}`],
     { shell: { NODES: 'a b' }, prints: { ask: ['bad', '', 'bad', ''] } },
   );
   expect(ran.match(/fix \w/g)).toEqual(['fix a', 'fix b']);
@@ -181,6 +184,9 @@ test('pages that lead in a circle fail', () => {
 });
 
 test('the caller gets its value back however often the linked page has replaced it', () => {
-  const pages = [page(ask('ask'), { NODE: 'default: a' }), look('one NODE=b') + look('two NODE=c')];
+  const pages = [
+    page(ask('ask'), { NODE: 'default: a' }),
+    look('one && NODE=b') + look('two && NODE=c'),
+  ];
   expect(walkPages(pages, { prints }).shell['NODE']).toBe('a');
 });

@@ -16,7 +16,7 @@ import {
 } from './walk-pages.ts';
 
 const set = (name: string, more = '') =>
-  change(`${name} OLD=${name}$NODE`, more) + undo('back $OLD $HOME');
+  change(`${name} && OLD=${name}$NODE`, more) + undo('back $OLD $HOME');
 const check = (then: string) => look('check') + table(`\`bad\` | ${then}`, 'nothing | Continue');
 const diagnose = (fix: string) =>
   `${set('early')}${look('ask')}${table('`slow` | [Fix](#fix)', '`full` | [Fix](#fix)', '`worse` | Undo and stop', '`odd` | Stop', 'nothing | Continue')}## Fix\n\n${fix}`;
@@ -171,7 +171,7 @@ test('the changes of an earlier run are undone after Setup, past those without a
     undoing,
     createWalkState('two', { earlier: state.changes }),
   );
-  expect([ran, halts]).toEqual(['two OLD=two∅, back two /, back oneb /, back onea /', []]);
+  expect([ran, halts]).toEqual(['two && OLD=two∅, back two /, back oneb /, back onea /', []]);
   expect([visits[0]?.state.clock, listStepsAhead(undoing, visits[1]?.state as never, {})]).toEqual([
     4,
     [],
@@ -224,7 +224,7 @@ test.for([
 
 test('a remedy that helps at its second try does not lead to `still the same`', () => {
   const { ran } = walkPages(withFallback, { shell, prints: { ask: ['slow', 'slow', ''] } });
-  expect(ran).toBe('ask, fix OLD=fix, ask, fix OLD=fix, ask');
+  expect(ran).toBe('ask, fix && OLD=fix, ask, fix && OLD=fix, ask');
 });
 
 test('the policy for a remedy does not depend on the page that follows its undo', () => {
