@@ -119,6 +119,6 @@ export { maskRunbookReport } from './mask/mask-report.ts';
 export { createMasker } from './mask/plan-masker.ts';
 export { describeChanges } from './model/describe-changes.ts';
 export { isOnlyToRead } from './model/only-to-read.ts';
-export { allSteps } from './model/outline.ts';
+export { allSteps, findVerification, leadsToVerification } from './model/outline.ts';
 export { guides } from './system/guides.ts';
 export { createOutputFolder } from './system/state-folder.ts';

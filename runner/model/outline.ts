@@ -1,4 +1,5 @@
 // The steps that belong to a heading, and those that the main path leaves to decisions.
+import type { DecisionRow } from './decision.ts';
 import { listSteps } from './run-order.ts';
 import type { Heading, Runbook, Step } from './runbook.ts';
 
@@ -19,6 +20,19 @@ export function findHeading(
     headings.find((heading) => heading.anchor === anchor) ??
     headings.find(({ formerAnchors }) => formerAnchors?.includes(anchor))
   );
+}
+
+export function findVerification({
+  headings = [],
+}: Pick<Runbook, 'headings'>): Heading | undefined {
+  return headings.find(({ role }) => role === 'verification');
+}
+
+export function leadsToVerification(
+  page: Pick<Runbook, 'headings'>,
+  { link }: DecisionRow,
+): boolean {
+  return link?.page === '' && findHeading(page, link.anchor ?? '')?.role === 'verification';
 }
 
 export function isBelow(heading: Heading, { span }: Pick<Step, 'span'>): boolean {

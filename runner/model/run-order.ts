@@ -11,23 +11,13 @@ export function listSteps(
   );
 }
 
-/** Not *Roll back the release*, which is what some pages are for. */
-const rollbackTitle = /^(?:\d+[.)] )?roll[ -]?back(?: (?:procedure|plan|steps))?(?:$|:| \()/i;
-
 /** The steps below a heading *Rollback*, which undo the others. */
-export function rollbackSteps(page: Pick<Runbook, 'title' | 'sections'>): readonly Step[] {
-  return page.sections.flatMap(({ role, title, steps }) =>
-    steps.filter(
-      (step) =>
-        role === 'body' &&
-        (rollbackTitle.test(title) ||
-          (step.title !== page.title && rollbackTitle.test(step.title))),
-    ),
-  );
+export function rollbackSteps(page: Pick<Runbook, 'sections'>): readonly Step[] {
+  return listSteps(page, 'body').filter(({ isRollback }) => isRollback);
 }
 
 /** Those that a rollback takes in turn: all but the remedies of its own decisions. */
-export function listRollbackPath(page: Pick<Runbook, 'title' | 'sections'>): readonly Step[] {
+export function listRollbackPath(page: Pick<Runbook, 'sections'>): readonly Step[] {
   const steps = rollbackSteps(page);
   const rows = steps.flatMap(({ decision }) => decision?.rows ?? []);
   const own = rows.flatMap(({ action, link }) =>

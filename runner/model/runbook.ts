@@ -110,6 +110,8 @@ export interface Step {
   readonly each?: readonly Loop[];
   /** Anchor of its section, if only a decision leads there. Absent: it is on the main path. */
   readonly remedy?: string;
+  /** It stands below *Rollback*, and takes the other steps back. Absent: no. */
+  readonly isRollback?: true;
   /** The table below it that says what comes next. */
   readonly decision?: Decision;
   /** The text of the callout directly above it, which is shown wherever the step is. */
@@ -147,6 +149,12 @@ export interface Section {
   readonly hasTable?: boolean;
 }
 
+/**
+ * A section `like-rollback` only resembles *Rollback*, and a `numbered-rollback` stands between other steps. Both run in
+ * their turn, so `check` asks the writer wherever that could do harm.
+ */
+export type HeadingRole = 'verification' | 'rollback' | 'like-rollback' | 'numbered-rollback';
+
 /** A heading of any level. Its section lasts until the next heading that is not deeper. */
 export interface Heading {
   /** The part of a link after `#`. */
@@ -156,6 +164,8 @@ export interface Heading {
   readonly title: string;
   readonly line: number;
   readonly lastLine: number;
+  /** Absent: it means nothing to a run. */
+  readonly role?: HeadingRole;
 }
 
 /** The `runbook:` key of the front matter. */

@@ -27,6 +27,7 @@ const forReaders = new Set([
   'shell',
   'columns',
   'isSqlSize',
+  'isRollback',
   'outerNames',
   'answeringCodes',
   'warning',

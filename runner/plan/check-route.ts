@@ -2,7 +2,7 @@
 
 import { type DecisionRow, describeWhen, isExternal } from '../model/decision.ts';
 import type { Diagnostic } from '../model/diagnostic.ts';
-import { allSteps, findHeading, stepsBelow } from '../model/outline.ts';
+import { allSteps, findHeading, leadsToVerification, stepsBelow } from '../model/outline.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
 import { isChange, statesChange } from '../model/step-class.ts';
 import { namesSetBy } from '../model/step-variables.ts';
@@ -107,7 +107,7 @@ function leavingRow({ page, course }: NonNullable<Lead['to']>, library: Library)
     .flatMap(({ decision }) => decision?.rows ?? [])
     .find((row) => {
       const { way } = leadOf(page, row, library);
-      const isJump = way.kind === 'jump' && row.link?.anchor !== 'verification';
+      const isJump = way.kind === 'jump' && !leadsToVerification(page, row);
       return isJump && way.step !== undefined && !course.steps.some(({ id }) => id === way.step);
     });
 }

@@ -1,7 +1,7 @@
 // Lets pages share one table from findings to fixes. The row `another known cause` stands for the rows of the first
 // table of the page that it links to, so the output is judged once, and leads straight to its fix.
 import { type DecisionRow, describeWhen } from '../model/decision.ts';
-import { allSteps } from '../model/outline.ts';
+import { allSteps, findVerification, leadsToVerification } from '../model/outline.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
 import { type Library, targetOf } from './library.ts';
 
@@ -58,7 +58,8 @@ function moveLink(
 ): DecisionRow {
   const target = targetOf(from, row, library);
   if (row.link === undefined || target === undefined) return row;
-  if (row.link.page === '' && row.link.anchor === 'verification') return row;
+  if (leadsToVerification(from, row))
+    return { ...row, link: { page: '', anchor: findVerification(to)?.anchor ?? 'verification' } };
   const page = target.file === to.file ? '' : row.link.page || target.file;
   return { ...row, link: { ...row.link, page, file: target.file } };
 }

@@ -50,5 +50,5 @@ export async function completeSteps(
     const path = target === own ? '' : (target?.url ?? row.link?.page);
     return `${path}${row.link?.anchor ? `#${row.link.anchor}` : ''}`;
   };
-  return showSharedRows(filled, allSteps(own), { findUrl, wording });
+  return showSharedRows(filled, allSteps(own), { page: own, findUrl, wording });
 }

@@ -1,9 +1,10 @@
 // Folds what a reader needs only sometimes: each fix, and on an alert's page all from the Verification on.
 // A heading stays outside its fold, so that links and the table of contents work as before.
+
 import type { Heading, Nodes, Parent, Root, RootContent, Table } from 'mdast';
 import { toString as textOf } from 'mdast-util-to-string';
 import { visit } from 'unist-util-visit';
-import { allSteps, type DecisionRow, type Runbook } from '../../runner/index.ts';
+import { allSteps, type DecisionRow, findVerification, type Runbook } from '../../runner/index.ts';
 import type { StepText } from '../labels/steps.ts';
 import { escapeHtml } from '../text/html.ts';
 import { container } from './container.ts';
@@ -41,7 +42,7 @@ export function markFolds(
 
 /** Returns the line from which an alert's page only matters once a cause has been found. Its first command is never folded. */
 function findLaterPart(page: Runbook): number {
-  const line = page.headings?.find(({ anchor }) => anchor === 'verification')?.line ?? Infinity;
+  const line = findVerification(page)?.line ?? Infinity;
   const first = allSteps(page)[0]?.span.line ?? Infinity;
   return page.runbook?.alerts.length && first < line ? line : Infinity;
 }

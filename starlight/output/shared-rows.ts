@@ -1,7 +1,12 @@
 // Adds to a table those rows of its shared table that are no known cause: the all-clear, and the answer for which there is
 // no fix. A reader without scripts would otherwise take both for "anything else". They are added at render time, because
 // they change without the page's text.
-import type { DecisionRow, Step } from '../../runner/index.ts';
+import {
+  type DecisionRow,
+  leadsToVerification,
+  type Runbook,
+  type Step,
+} from '../../runner/index.ts';
 import type { Wording } from '../labels/translate.ts';
 import { escapeHtml } from '../text/html.ts';
 import { inlineCode } from '../text/inline-code.ts';
@@ -9,6 +14,7 @@ import { describeMeaning } from '../text/row-meaning.ts';
 import { elide, sampleLine } from './sample.ts';
 
 interface Context {
+  readonly page: Pick<Runbook, 'headings'>;
   /** Returns the address to which a row leads. */
   readonly findUrl: (row: DecisionRow) => string;
   readonly wording: Wording;
@@ -37,15 +43,17 @@ export function showSharedRows(html: string, steps: readonly Step[], context: Co
   return shown;
 }
 
-function isNoCause(row: DecisionRow, rows: readonly DecisionRow[], { findUrl }: Context): boolean {
+function isNoCause(
+  row: DecisionRow,
+  rows: readonly DecisionRow[],
+  { page, findUrl }: Context,
+): boolean {
   if (row.via === undefined || row.link === undefined) return false;
   const own = rows.filter(({ via }) => via === undefined);
   const ownConditions = own.flatMap(listConditions);
   if (listConditions(row).every((condition) => ownConditions.includes(condition))) return false;
   const fallback = own.find(({ when }) => when.kind === 'anything');
-  return (
-    findUrl(row) === '#verification' || (!!fallback?.link && findUrl(row) === findUrl(fallback))
-  );
+  return leadsToVerification(page, row) || (!!fallback?.link && findUrl(row) === findUrl(fallback));
 }
 
 function listConditions({ when }: DecisionRow): readonly string[] {

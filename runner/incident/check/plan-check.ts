@@ -1,7 +1,8 @@
 // Plans the read-only check of a page. The plan has no other step, and none of its rows leads out of it. Pure.
+
 import { isReadOnly } from '../../engine/read-only.ts';
 import type { DecisionRow } from '../../model/decision.ts';
-import { allSteps, isBelow } from '../../model/outline.ts';
+import { allSteps, findVerification, isBelow } from '../../model/outline.ts';
 import type { Plan } from '../../model/plan.ts';
 import { stepKey, type Transition } from '../../model/route.ts';
 import { listSteps } from '../../model/run-order.ts';
@@ -83,7 +84,7 @@ function takeReadOnly(steps: readonly Step[]): readonly Step[] {
 
 /** On another page than an alert's, the Verification looks for a change that the check has not made. */
 function listVerification(page: Runbook, main: readonly Step[]): readonly Step[] {
-  const heading = page.headings?.find(({ anchor }) => /^(?:\d+-)?verification$/.test(anchor));
+  const heading = findVerification(page);
   if (heading === undefined || page.runbook?.alerts.length === 0) return [];
   return main.filter((step) => isBelow(heading, step));
 }

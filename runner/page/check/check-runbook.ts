@@ -40,6 +40,7 @@ import { sql } from './rules/sql.ts';
 import { typedSecret } from './rules/typed-secret.ts';
 import { unchainedChange } from './rules/unchained-change.ts';
 import { unclassedChange } from './rules/unclassed-change.ts';
+import { unclearRollback } from './rules/unclear-rollback.ts';
 import { destroyingSubcommand, readOnlyChange, understatedRisk } from './rules/understated-risk.ts';
 import { undetectedFailure } from './rules/undetected-failure.ts';
 import { unguardedDestruction } from './rules/unguarded-destruction.ts';
@@ -72,6 +73,7 @@ const rules: readonly Rule[] = [
   unverifiedChange,
   unseenChange,
   onlyInRollback,
+  unclearRollback,
   fixture,
   auditSteps,
   scenario,

@@ -99,6 +99,12 @@ export const checkCodes = {
       'The only change of a page stands below *Rollback*. That section takes back the other steps, so a live run leaves it out, and so does a scenario.',
     fix: 'If the change is what the page is for, give its section another heading, such as `## Roll back the release`.',
   },
+  'check/unclear-rollback': {
+    severity: 'error',
+    meaning:
+      'A section with a change stands below another change, and its heading only resembles *Rollback*, as *Rolling back* does. Or a numbered *Rollback* stands between other steps. A run might take back what it has just done, or leave out a step.',
+    fix: 'If the section takes the other steps back, call it `Rollback`, or begin its heading with `Rollback:`. If it should run in its turn, write `<!-- runbook ignore check/unclear-rollback: the reason -->` above the heading.',
+  },
   'check/unseen-change': {
     severity: 'warning',
     meaning:

@@ -1,4 +1,5 @@
 // Parses the bytes of a page and returns the runbook with all diagnostics. Never throws.
+
 import type { Root } from 'mdast';
 import type { Diagnostic } from '../../model/diagnostic.ts';
 import type { Runbook } from '../../model/runbook.ts';
@@ -7,6 +8,7 @@ import { withAnsweringCodes } from './answering-codes.ts';
 import { listBlocks, type PageBlock } from './blocks.ts';
 import { allowOneTry } from './decision.ts';
 import { collectDiagnostics, type Report } from './diagnostics.ts';
+import { withRoles } from './heading-roles.ts';
 import type { JqProblem } from './jq-problem.ts';
 import { parseMarkdown } from './markdown.ts';
 import { reportNearMisses } from './near-misses.ts';
@@ -79,6 +81,7 @@ export function parseRunbook({ path, text, jqProblem }: PageSource): ParsedRunbo
   const withSql = withSqlFacts(withAnsweringCodes(read.sections), parameters);
   const noted = withNotes(withSql, source.lines, frontMatter.runbook?.refusals);
   const sections = frontMatter.runbook?.tries === 1 ? allowOneTry(noted) : noted;
+  const placed = withRoles(runs ? withOutline(sections, outline, report) : [], headings, blocks);
   return {
     runbook: {
       file: path,
@@ -89,8 +92,8 @@ export function parseRunbook({ path, text, jqProblem }: PageSource): ParsedRunbo
       ...(frontMatter.scenario && { scenario: frontMatter.scenario }),
       ...read,
       ...(isRefused && { isRefused }),
-      ...(runs && { sections: withOutline(sections, outline, report) }),
-      ...(headings.length > 0 && { headings }),
+      ...(runs && { sections: placed.sections }),
+      ...(headings.length > 0 && { headings: placed.headings }),
     },
     diagnostics: inOrder(),
   };

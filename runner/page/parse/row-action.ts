@@ -1,6 +1,8 @@
 // Reads the last cell of a row. Wording that a person could take differently from a run is refused.
+
 import type { PhrasingContent } from 'mdast';
 import { type DecisionRow, isExternal, type RowLink } from '../../model/decision.ts';
+import { isVerificationAnchor } from './heading-roles.ts';
 import { textOf } from './markdown.ts';
 
 type Action = DecisionRow['action'];
@@ -84,7 +86,7 @@ function handsOver(words: string, link: RowLink | undefined): boolean {
 function classifyLink(link: RowLink | undefined): Action {
   const last = link?.anchor ?? link?.page.replace(/(?:\.mdx?|\/)$/, '').replace(/^.*\//, '') ?? '';
   if (/^(?:\d+-)?(?:when-to-)?escalat(?:e|ion)$/.test(last)) return 'stop';
-  return link?.page === '' && /^(?:\d+-)?verification$/.test(last) ? 'continue' : 'remedy';
+  return link?.page === '' && isVerificationAnchor(last) ? 'continue' : 'remedy';
 }
 
 const negatedLink =

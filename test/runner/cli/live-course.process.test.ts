@@ -24,7 +24,9 @@ describe('on a target', () => {
   );
 
   test('a step that rolls back a release is not the Rollback of its page', async () => {
-    const { runbook } = await livePage(`${steps}### Roll back the release\n\n${effect('undo')}`);
+    const heading =
+      '<!-- runbook ignore check/unclear-rollback: the release is bad -->\n### Roll back the release';
+    const { runbook } = await livePage(`${steps}${heading}\n\n${effect('undo')}`);
     expect((await runbook('run a.md --target here')).effects).toEqual(['upgrade', 'undo']);
     expect(await runbook('run a.md --target here --rollback')).toMatchObject({
       exitCode: 2,

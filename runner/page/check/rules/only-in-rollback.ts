@@ -1,7 +1,6 @@
 import { listSteps, rollbackSteps } from '../../../model/run-order.ts';
 import type { Step } from '../../../model/runbook.ts';
-import { classOf } from '../../../model/step-class.ts';
-import { onlyReads } from '../changes/only-reads.ts';
+import { mayChange } from '../changes/may-change.ts';
 import { type CheckedPage, stepSpan, type Violation } from '../rule.ts';
 
 /** A Rollback with nothing to take back is the page's real work, which a run would leave out. */
@@ -18,11 +17,6 @@ export function* onlyInRollback({ runbook, lines }: CheckedPage): Iterable<Viola
     message: `The only change of the page, \`${change.id}\`, stands below \`Rollback\`, which a live run and a scenario leave out`,
     hint: 'if it is what the page is for, write another heading, such as `## Roll back the release`',
   };
-}
-
-function mayChange(step: Step): boolean {
-  const stepClass = classOf(step);
-  return stepClass === 'unclassed' ? !onlyReads(step) : stepClass !== 'read-only';
 }
 
 /** Another page may make the change that Rollback takes back. */
