@@ -218,6 +218,8 @@ export interface FixtureFacts {
   readonly exports?: readonly string[];
   /** Commands and names that only a test has, and that `check` therefore refuses in a page. Absent: none. */
   readonly private?: readonly string[];
+  /** Folders below its own, which its runs get in front of `PATH`. No run on a target does. Absent: none. */
+  readonly path?: readonly string[];
   /** Environment variables without which its runs are left out, each with what to do about it. Absent: none. */
   readonly requires?: Readonly<Record<string, string>>;
 }

@@ -8,7 +8,7 @@ import { keepRunFolder, NoTemporaryFolder, type RunFolder } from '../shell/run-f
 import type { Session } from '../shell/session.ts';
 import type { RunbookContext } from './context.ts';
 import type { BackgroundJobs } from './shells/background-jobs.ts';
-import { provideEnvironment } from './shells/environment.ts';
+import { findMissingStubs, provideEnvironment } from './shells/environment.ts';
 import { NoShell } from './shells/no-shell.ts';
 import { openSession, placeOf } from './shells/open-session.ts';
 import type { RunValues } from './values/values.ts';
@@ -36,6 +36,8 @@ export class RunSessions {
     const { plan, context, folder, values } = this.#run;
     const place = placeOf(plan, phase, values.fixture);
     if (typeof place === 'string') return new NoShell(place);
+    const missing = findMissingStubs(plan);
+    if (missing !== undefined) return new NoShell(missing);
     this.#count += 1;
     // The folder was tested when it was made, and only a step can have damaged it since.
     const path = this.#count === 1 ? folder.path : findFolder(folder);

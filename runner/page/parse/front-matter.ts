@@ -182,6 +182,14 @@ export const fixtureFactsSchema = z
         error: 'expected names of variables, each with a sentence',
       })
       .exactOptional(),
+    /** Folders with stubs, which its runs get in front of `PATH`. Below the fixture's own folder, they count as inputs. */
+    path: list(
+      form(
+        /^(?![/~])(?!(?:.*\/)?\.\.(?:\/|$))[^:]+$/,
+        "expected a folder below the fixture's own, such as `stubs`",
+      ),
+      'expected a list of folders',
+    ).exactOptional(),
     /** Commands and names that only a test has. Default: none. */
     private: list(
       sentence('expected a command or a name'),
@@ -214,6 +222,7 @@ export const fixtureKeys: readonly string[] = [
   'exports',
   'private',
   'requires',
+  'path',
   'audit',
   'firstScreen',
   'dump',

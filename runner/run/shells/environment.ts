@@ -1,7 +1,8 @@
 // The one source of the environment variables of all that a run starts: its shells, the audit's recorder, the shell
 // of `train` and the scripts of `--keep`. A test gets nothing of the caller's that its project has not named.
+import { statSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { isTest, type Plan } from '../../model/plan.ts';
 import { ownKubeConfig, testKubeConfig } from '../../shell/kube-config.ts';
 import { provideHome } from '../../shell/test-home.ts';
@@ -27,7 +28,7 @@ export async function provideEnvironment(
 
 async function isolate(plan: Plan, caller: Environment, folder: string): Promise<Environment> {
   const named = [...(plan.passEnv ?? []), ...Object.keys(plan.fixture?.fixture?.requires ?? {})];
-  const given = selectTestVariables(caller, named);
+  const given = withStubs(selectTestVariables(caller, named), plan);
   const copyKubeConfig = isNamed('KUBECONFIG', named) ? ownKubeConfig : testKubeConfig;
   const KUBECONFIG = await copyKubeConfig(caller, join(folder, 'kube'));
   if (isNamed('HOME', named)) return { ...given, KUBECONFIG };
@@ -41,4 +42,26 @@ async function isolate(plan: Plan, caller: Environment, folder: string): Promise
     XDG_CACHE_HOME: cache,
     KUBECONFIG,
   };
+}
+
+/** Puts the folders of the fixture's `path` first. A plan has no fixture if it runs on a target. */
+function withStubs(given: Environment, plan: Plan): Environment {
+  const folders = listStubFolders(plan);
+  if (folders.length === 0) return given;
+  return { ...given, PATH: [...folders, given['PATH'] ?? []].flat().join(':') };
+}
+
+function listStubFolders({ fixture }: Plan): readonly string[] {
+  return (fixture?.fixture?.path ?? []).map((path) => resolve(dirname(fixture?.file ?? ''), path));
+}
+
+/** Returns why the plan must not start: without the folder of its stubs, a test would call the real programs. */
+export function findMissingStubs(plan: Plan): string | undefined {
+  const missing = listStubFolders(plan).find(
+    (folder) => !statSync(folder, { throwIfNoEntry: false })?.isDirectory(),
+  );
+  return (
+    missing &&
+    `The folder \`${missing}\` does not exist. Create it, or correct \`path\` in \`${plan.fixture?.file}\``
+  );
 }
