@@ -49,6 +49,7 @@ export async function addRemarkPlugins(
     );
   }
   const { features } = given.options as { features?: { smartPunctuation?: unknown } };
+  refuseLostFeatures(features ?? {});
   const smartPunctuation = features?.smartPunctuation ?? markdown.smartypants !== false;
   const processor = isUnifiedProcessor(given) ? given : unified({ smartypants: false });
   if (processor !== given && smartPunctuation && !everyPage)
@@ -70,6 +71,24 @@ export async function addRemarkPlugins(
     limitToRunbooks(saveTabs),
   );
   markdown.processor = processor;
+}
+
+/** remark has these as they are, or the plugin and Starlight provide them. */
+const keptFeatures = new Set(['directive', 'frontmatter', 'rawHtml', 'smartPunctuation']);
+
+/** The site's pages would lose their formulas or anchors without a word, so the build stops. */
+function refuseLostFeatures(features: object): void {
+  const lost = Object.entries(features).filter(([name, value]) => {
+    if (value === undefined || keptFeatures.has(name)) return false;
+    // The tables of runbooks need `gfm`. All other features are off by default.
+    return value !== (name === 'gfm');
+  });
+  if (lost.length === 0) return;
+  const names = lost.map(([name]) => `\`${name}\``).join(', ');
+  throw new AstroError(
+    `The runbooks plugin renders the site with remark, and cannot keep these \`features\` of its Markdown processor: ${names}.`,
+    'Remove them if no page needs them. Otherwise set `markdown.processor` to `unified({ smartypants: false, remarkPlugins: […] })` from `@astrojs/markdown-remark`, with a plugin for each, such as `remark-math`.',
+  );
 }
 
 function limitToRunbooks(transform: (tree: Root, file: VFile) => void) {
