@@ -1,5 +1,5 @@
 // Finds the alert that an imported page is for, and the label that has the value of each of its parameters.
-import { guessAlert, nameKey } from '../../project/alerts/alert-name.ts';
+import { guessAlert, hasAlertLayout, nameKey } from '../../project/alerts/alert-name.ts';
 import type { AlertRule } from '../../project/alerts/rule-file.ts';
 import type { ImportedParameter } from './placeholders.ts';
 
@@ -23,10 +23,12 @@ export function describeAlert(
   source: string,
 ): PageAlert {
   const known = findAlert(rules, pageName);
-  const guessed = guessAlert(pageName, source);
+  // A name alone says nothing, because wikis call any page `RotateMailLogs`.
+  const guess = (name: string) => (hasAlertLayout(source) ? guessAlert(name, source) : undefined);
+  const guessed = guess(pageName);
   // A page may list only alerts that the rules define.
   const name = rules.length > 0 ? known?.name : guessed;
-  const titled = findAlert(rules, title) ?? guessAlert(title, '');
+  const titled = findAlert(rules, title) ?? guess(title);
   return { name, known, isForAlert: (known ?? guessed ?? titled) !== undefined };
 }
 

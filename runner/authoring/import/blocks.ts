@@ -1,11 +1,16 @@
 // Converts one fenced block: of scrut, of runme, or written for people.
 
 import { isPlainQuery } from '../../page/check/changes/plain-query.ts';
-import { commonProgram } from '../../page/check/loose-ends.ts';
 import { isSiteWord } from '../../page/parse/site-words.ts';
 import { builtInLanguages } from '../../page/parse/step-block.ts';
 import { readExpectedLine } from './expected-line.ts';
-import { callsKnownPrograms, fromProse, mayChange, type ProseContext } from './from-prose.ts';
+import {
+  callsKnownPrograms,
+  fromProse,
+  isCommandLine,
+  mayChange,
+  type ProseContext,
+} from './from-prose.ts';
 import { fromSql } from './from-sql.ts';
 import { harnessNotes } from './harness.ts';
 import {
@@ -18,7 +23,7 @@ import {
   unknownRisk,
 } from './page.ts';
 import { hasUnknownPrompt, isTranscript } from './prompts.ts';
-import { leaveToPerson, savedScript } from './restraint.ts';
+import { leaveToPerson, restrainScript } from './restraint.ts';
 import { areRunmeWords, readRunmeWords } from './runme-words.ts';
 import { isScript } from './untyped.ts';
 
@@ -79,13 +84,9 @@ export function hasCommands({ fence, language, content }: Block): boolean {
   return fence !== '' && (isTranscript(content) || callsKnownPrograms(content));
 }
 
-/** Whether a block for a shell has a prompt, or a line that begins with a common program. Output mostly has neither. */
+/** Whether a block for a shell has a prompt, or a line that is a command by itself. Output mostly has neither. */
 export function mayHaveCommands({ content }: Block): boolean {
-  const callsProgram = (text: string): boolean => {
-    const [, program = ''] = /^\s*(\S+) \S/.exec(text) ?? [];
-    return commonProgram.test(program);
-  };
-  return isTranscript(content) || hasUnknownPrompt(content) || content.some(callsProgram);
+  return isTranscript(content) || hasUnknownPrompt(content) || content.some(isCommandLine);
 }
 
 /** Whether the block would become a step that may change something. */
@@ -100,9 +101,10 @@ function fromShellBlock(block: Block, context: ProseContext): Converted {
   const { notes, captions } = context;
   const hasPrompts = isTranscript(content);
   if (!hasPrompts && isScript(content.join('\n'), info, captions)) {
-    notes.push({ line, message: savedScript.note, isSuggestion: true, unrun: 'step' });
+    const restraint = context.restraint ?? restrainScript(context.isAboveChange);
+    notes.push({ line, message: restraint.note, isSuggestion: true, unrun: 'step' });
     const title = /\b(?:title|file|filename)=(?:"[^"]*"|[\w./~-]+)/.exec(info) ?? [];
-    const words = ['bash', ...title, unknownRisk, savedScript.word].join(' ');
+    const words = ['bash', ...title, unknownRisk, restraint.word].join(' ');
     return { lines: [fence + words, ...content, fence], steps: 1 };
   }
   // In a session, `# ` may be the prompt of root, and the lines below it are then output.

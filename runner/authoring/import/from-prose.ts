@@ -1,5 +1,7 @@
 // Shell blocks that were written for people, not for a tool: they have placeholders, often leave out the output, and
 // may hold something other than commands.
+import { parse } from 'unbash';
+import { listNodes, nameCommand } from '../../page/bash/tree.ts';
 import { certainlyOnlyReads } from '../../page/check/changes/certain-reads.ts';
 import { commonProgram } from '../../page/check/loose-ends.ts';
 import { readCommands } from '../../page/check/shell/commands.ts';
@@ -143,12 +145,27 @@ export function callsKnownPrograms(content: readonly string[]): boolean {
   );
 }
 
+/** Matches what can be the name of a program. */
+const programName = /^(?:[a-z_][\w.+-]*|[\w.~-]*\/[\w./+-]+|\$[\w{(].*|[.:[]|\[\[)$/s;
+
+/** Whether a line of a block that the shell refuses calls a common program, or gives any program an option or a file. */
+export function isCommandLine(text: string): boolean {
+  // The parser keeps the commands that it has read before an error.
+  const [line = ''] = new Placeholders('').replace([text]).lines;
+  return listNodes(parse(line)).some((node) => {
+    if (node.type !== 'Command' || node.args.length === 0) return false;
+    const hasOption = node.args.some((argument) => /^--?[a-z]/i.test(argument.text));
+    const writes = node.redirects.some(({ operator }) => operator === '>' || operator === '>>');
+    const name = nameCommand(node);
+    return commonProgram.test(name) || (programName.test(name) && (hasOption || writes));
+  });
+}
+
 /** Tables, logs, YAML, queries and the prompts of other shells are often valid shell syntax, but name no program. */
 function namesPrograms(code: readonly string[]): boolean {
-  const program = /^(?:[a-z_][\w.+-]*|[\w.~-]*\/[\w./+-]+|\$[\w{(].*|[.:[]|\[\[)$/s;
   const commands = readCommands(new Placeholders('').replace(code).lines.join('\n'));
   return commands.every(
     ({ words: [first, second] }) =>
-      first === undefined || (program.test(first.text) && second?.text !== '='),
+      first === undefined || (programName.test(first.text) && second?.text !== '='),
   );
 }

@@ -9,10 +9,15 @@ export interface Restraint {
   readonly note: string;
 }
 
-export const savedScript: Restraint = {
-  word: 'skip="a script to save"',
-  note: 'this block is a script to save, so it is skipped: add a step that writes the file',
-};
+/** `isNeeded`: a later change may depend on the script, so a run must not pass over it. */
+export function restrainScript(isNeeded: boolean): Restraint {
+  const word = isNeeded ? 'by=hand' : 'skip="a script to save"';
+  const result = isNeeded ? 'and a change follows it, so it is a step by hand' : 'so it is skipped';
+  return {
+    word,
+    note: `this block is a script to save, ${result}: add a step that writes the file`,
+  };
+}
 
 /** For a block that begins in this line, and that not every reader sees. */
 export function restrainHidden({ isAlternative, enclosure }: Line): Restraint | undefined {

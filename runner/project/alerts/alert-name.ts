@@ -12,6 +12,11 @@ export function pageName(file: string): string {
   return /^(?:_?index|readme)$/i.test(name) ? basename(dirname(file)) : name;
 }
 
+/** Whether the page has the section *Meaning*, with which the runbooks of Prometheus's alerts begin. */
+export function hasAlertLayout(text: string): boolean {
+  return /^#+ Meaning\s*$/m.test(text);
+}
+
 /** The alert that a page appears to be named after: a word in camel case, or any word above a section *Meaning*. */
 export function guessAlert(name: string, text: string): string | undefined {
   const headings = [...text.matchAll(/^(?:# +|title *[:=] *)["'`]?(\w+)["'`]?\s*$/gm)].map(
@@ -20,6 +25,6 @@ export function guessAlert(name: string, text: string): string | undefined {
   const words = [...headings.filter((word) => nameKey(word) === nameKey(name)), name];
   // A wiki writes the spaces of a title as underscores, as in `Rotate_the_Mail_Logs`.
   const camelCase = /^[A-Za-z\d]+[A-Z][a-z][A-Za-z\d]*$/;
-  const form = /^#+ Meaning\s*$/m.test(text) ? /^\w*[A-Z]\w+$/ : camelCase;
+  const form = hasAlertLayout(text) ? /^\w*[A-Z]\w+$/ : camelCase;
   return words.find((word) => form.test(word));
 }

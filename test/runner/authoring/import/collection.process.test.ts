@@ -21,7 +21,7 @@ test('folders stay, other files are copied, and pages that need a person are lis
     'a/graph.svg': '<svg viewBox="0 0 4 3"/>',
     'b/pods.txt': 'NAME  READY\ndb-0  1/1',
   };
-  const page = `+++\nweight = 2\n+++\n# DiskFull\n\n> ~~~sh\n> $ df <value of mount label from alert>\n> ~~~\n`;
+  const page = `+++\nweight = 2\n+++\n# DiskFull\n\n## Meaning\n\n> ~~~sh\n> $ df <value of mount label from alert>\n> ~~~\n`;
   const { stderr, read } = await imported({ ...same, 'b/disk-full.md': page });
   for (const [name, text] of Object.entries(same)) expect(read(`new/${name}`)).toBe(text);
   expect(stderr.match(/^[^:]+(?=:\d)/gm)).toEqual(['old/b/disk-full.md']);

@@ -88,7 +88,10 @@ test('a page that cannot be a runbook gets its title, and the note names the lin
 });
 
 test('of two pages that are named after one alert, neither lists it', () => {
-  const { text, notes } = importPage('```sh\nkubectl get pods\n```', 'ops/QueueFull.md');
+  const { text, notes } = importPage(
+    '## Meaning\n\n```sh\nkubectl get pods\n```',
+    'ops/QueueFull.md',
+  );
   expect(text).not.toContain('alerts:');
   expect(notes).toMatchObject([{ message: expect.stringContaining('several pages') }]);
 });

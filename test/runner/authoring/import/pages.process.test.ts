@@ -40,10 +40,10 @@ test('the output of one command includes its standard error', async () => {
 
 test('a script to save does not run, and neither does a change below a command with a template', async () => {
   const { call, has } = await importPage(
-    block('bash title="mark.sh"', '#!/bin/bash\ntouch "./$1/marked"'),
     block('bash', 'touch first'),
     block('bash', 'mkdir release-{{ version }}'),
     block('bash', 'touch last'),
+    block('bash title="mark.sh"', '#!/bin/bash\ntouch "./$1/marked"'),
   );
   expect(await call('run')).toMatchObject({ exitCode: 4 });
   expect(['marked', 'first', 'release-{{', 'last'].filter(has)).toEqual(['first']);

@@ -8,7 +8,7 @@ const block = (content: string, info = 'sh') => `\n\n~~~${info}\n${content}\n~~~
 
 /** `commands` are those that a run would execute. */
 function importPage(source: string, name = 'page') {
-  const { text, notes } = fromMarkdown(source, name);
+  const { text, notes } = fromMarkdown(name === alert ? `## Meaning\n\n${source}` : source, name);
   const { runbook, diagnostics } = parseRunbook({ path: 'page.md', text });
   expect(diagnostics.filter(({ severity }) => severity === 'error')).toEqual([]);
   const steps = allSteps(runbook);
@@ -225,6 +225,9 @@ test.for([
   block(`${backup} \\`),
   block('kubectl get configmap {{ queue }} -o yaml > queue.yaml'),
   block('PAUSE shop;', 'sql'),
+  block(`#!/bin/sh\n${backup}`),
+  block('shopctl export --all \\'),
+  block('for name in a b; do PGHOST=db pg_dump $name > $name.sql'),
   `${block(look)}Then save it.${block(backup, 'console')}`,
 ])('%j cannot run, so a person does it before the change below it', (source) => {
   const { steps } = importPage(`${source}Then remove it.${block(removal)}`);
@@ -236,7 +239,10 @@ test('output in a block for a shell is no step, even above a change', () => {
   expect(steps).toMatchObject([{ code: removal }]);
 });
 
-test('a title with underscores is not the name of an alert', () => {
-  const source = `# Rotate the Mail Logs${block('logrotate --force mail.conf')}`;
-  expect(importPage(source, 'Rotate_the_Mail_Logs').text).toBe(importPage(source, 'rotate').text);
-});
+test.for(['Rotate_the_Mail_Logs', 'RotateMailLogs', 'PostgreSql'])(
+  'the name `%s` makes no alert',
+  (name) => {
+    const source = `# ${name}${block('logrotate --force mail.conf')}`;
+    expect(importPage(source, name).text).toBe(importPage(source, 'rotate').text);
+  },
+);
