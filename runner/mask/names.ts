@@ -135,9 +135,8 @@ export function isNamedSecret(name: string, value: string): boolean {
   }
 }
 
-/** Matches a word that the names of Secrets have, and a passphrase of random words mostly has not. */
-const objectWord =
-  /\b(?:admin|api|auth|ca|certs?|config|cred(?:ential)?s|db|dev|keys?|prod|production|registry|secrets?|staging|tls|token|user)\b/;
+/** Matches a word that says what a Secret holds. Not `admin`, `prod` or `key`, which people also put into passphrases. */
+const objectWord = /\b(?:ca|certs?|config|cred(?:ential)?s|registry|tls)\b/;
 
 /** A Secret is also an object of Kubernetes, as in `existingSecret: redis` or `SECRET=ingress-tls-prod`. */
 function namesObject(name: string, value: string): boolean {

@@ -101,6 +101,8 @@ const secrets = [
   ['user\tpassword\napp\t#\n', 'swordfish'],
   ['TOKEN                     TTL\n#   23h\n', 'abcdef.0123456789abcdef'],
   ['SECRET=#', 'correct-horse-battery-staple'],
+  ['SECRET=#', 'admin-horse-staple'],
+  ['secret: #', 'my-super-secret-key'],
   ['jwt:\n  secret: #', 'purple-monkey-dishwasher'],
   ["define( 'DB_PASSWORD', '#' );", 'swordfish'],
   ['Generated password for user admin: #', 'hunter22'],
