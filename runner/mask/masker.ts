@@ -2,7 +2,7 @@
 // in every spelling, and whatever has the form of one. Deterministic, and in time that grows with the text alone.
 import { shortestSecret } from '../model/parameter-value.ts';
 import { findAllForms } from './all-forms.ts';
-import { findFetchedSecrets } from './fetched-secrets.ts';
+import { findFetchedSecrets, type ListPipelines } from './fetched-secrets.ts';
 import { type Found, findPieces, unmistakableLength } from './find-pieces.ts';
 import { isNamedSecret } from './names.ts';
 import { type Needle, needlesOf, wholeNeedlesOf } from './needles.ts';
@@ -65,10 +65,10 @@ export class Masker {
    * Adds the secrets that the text gives away by their form, so that they are masked where they stand alone too. `code`
    * is the script that has printed the text.
    */
-  learnForms(text: string, code = ''): void {
+  learnForms(text: string, code = '', listPipelines: ListPipelines = () => []): void {
     const values = findAllForms(text)
       .map(({ from, to }) => text.slice(from, to))
-      .concat(findPrintedKeys(code, text), findFetchedSecrets(code, text))
+      .concat(findPrintedKeys(code, text), findFetchedSecrets(listPipelines, text))
       .filter((value) => value.length <= learnedMax.characters && !value.includes('\n'))
       .filter((value) => isDistinct(value, 12) && !this.#searches.has(value));
     for (const value of [...new Set(values)].slice(0, learnedMax.values - this.#formCount)) {

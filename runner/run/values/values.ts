@@ -28,6 +28,7 @@ import {
   tagsVariable,
 } from '../../model/scenario.ts';
 import type { Verdict } from '../../model/verdict.ts';
+import { listPrintedPipelines } from '../../page/bash/printed.ts';
 import { type KeptVariables, readVariables } from '../../shell/kept-variables.ts';
 import type { Session } from '../../shell/session.ts';
 import type { StepExecution } from '../../shell/step-execution.ts';
@@ -192,8 +193,7 @@ export class RunValues {
       const { captured } = await judgeStep(named, observation, this.of(phase));
       for (const value of secretValues(captured)) this.masker.add('', value);
     }
-    for (const bytes of [observation.stdout, observation.stderr])
-      this.masker.learnForms(decode(bytes), step.code);
+    this.#learnForms(step, observation);
     // The reason of an attempt is shown at once, but the shell can only be asked after the last one.
     const isRepeated = step.eventually !== undefined || step.stays !== undefined;
     const isEarly = isRepeated && this.maySetSecret(step);
@@ -249,6 +249,12 @@ export class RunValues {
     return sourcesOf(step, name).some(
       (source) => source === undefined || !this.masker.knows(source),
     );
+  }
+
+  #learnForms({ language, code }: Step, { stdout, stderr }: Observation): void {
+    const listPipelines = () => (language === 'shell' ? listPrintedPipelines(code) : []);
+    for (const bytes of [stdout, stderr])
+      this.masker.learnForms(decode(bytes), code, listPipelines);
   }
 
   #maskerFor({ stdout, stderr }: Observation): Masker {

@@ -1,11 +1,13 @@
 // A value without a name or a form is masked for the command that has fetched it, or for the object that it is in.
+
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { Masker } from '../../../runner/mask/masker.ts';
+import { listPrintedPipelines } from '../../../runner/page/bash/printed.ts';
 
 function maskOutput(code: string, output: string): string {
   const masker = new Masker();
-  masker.learnForms(output, code);
+  masker.learnForms(output, code, () => listPrintedPipelines(code));
   return masker.mask(output);
 }
 
@@ -18,6 +20,10 @@ test.for([
   'gcloud secrets versions access latest --secret db',
   'kubectl exec db-0 -- printenv DB_PASSWORD',
   'jq -r .db.password settings.json',
+  'for db in a b; do vault kv get -field=password "secret/$db"; done',
+  'if true; then VAULT_ADDR=$URL timeout 5 vault kv get -field=password secret/db; fi',
+  "ssh db-a 'cd /etc && jq -r .password settings.json'",
+  'vault kv get -field=password secret/db # not > a file',
 ])('the output of %j is masked', (code) => {
   expect(maskOutput(code, 'Vq81xkkT0p\n')).toBe('[masked]\n');
 });
@@ -30,6 +36,10 @@ test.for([
   'KEY=$(jq -r .password settings.json)\nhostname',
   '# jq -r .password settings.json\nhostname',
   'vault kv get -field=host secret/db',
+  'login --password "$(vault kv get -field=password secret/db)"',
+  'echo "next: jq -r .password settings.json"; hostname',
+  '{\njq -r .password settings.json\n} > saved\nhostname',
+  "ssh db-a 'jq -r .password settings.json > saved; hostname'",
 ])('the output of %j stays', (code) => {
   expect(maskOutput(code, 'db-17a4c\n')).toBe('db-17a4c\n');
 });
