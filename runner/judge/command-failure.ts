@@ -1,6 +1,7 @@
 // Tells a command that has answered from one that has failed, by its exit codes and by what it has printed.
 import { type ExpectedExit, listExitCodes } from '../model/exit-code.ts';
 import type { Observation } from '../model/observation.ts';
+import type { ShellFacts } from '../model/shell-facts.ts';
 import { cutQuote } from './matchers/row-line.ts';
 import { renderLines } from './matchers/shown-lines.ts';
 import { usesPsql } from './notices.ts';
@@ -10,7 +11,7 @@ export interface Asked {
   /** The step's commands. */
   readonly code: string;
   readonly language?: string;
-  readonly answeringCodes?: readonly number[];
+  readonly shell?: ShellFacts | undefined;
   readonly expectedCode: ExpectedExit;
   readonly mergesStderr?: boolean | undefined;
 }
@@ -72,7 +73,7 @@ export function findError(asked: Asked, seen: Seen): string | undefined {
   if (codes.length === 0) return undefined;
   const [output, errors] = [readLines(seen.stdout), readLines(seen.stderr)];
   const isMerged = asked.mergesStderr === true || /2>&1|\|&/.test(asked.code);
-  const isAnswer = codes.every((code) => asked.answeringCodes?.includes(code));
+  const isAnswer = codes.every((code) => asked.shell?.answeringCodes?.includes(code));
   const line = [...errors, ...(isMerged && !isAnswer ? output : [])].find(isError);
   if (line !== undefined) return `exit code ${codes[0]}, ${quoteValue(line, 120)}`;
   return isAnswer || output.length > 0 ? undefined : `exit code ${codes[0]}`;
@@ -82,7 +83,7 @@ export function findError(asked: Asked, seen: Seen): string | undefined {
 export function findUnexplainedCode(asked: Asked, seen: Seen): string | undefined {
   const [first = ''] = readLines(seen.stdout);
   const usual = errorHeading.test(first) ? [] : [1];
-  const answers = [...usual, ...(asked.answeringCodes ?? [])];
+  const answers = [...usual, ...(asked.shell?.answeringCodes ?? [])];
   const code = listUndeclaredCodes(asked, seen).find((each) => !answers.includes(each));
   return code === undefined ? undefined : `exit code ${code}`;
 }

@@ -62,8 +62,6 @@ export interface Step {
   readonly shell?: ShellFacts;
   /** The exact commands, as a reader would copy them, without a final newline. */
   readonly code: string;
-  /** The exit codes with which its known questions, such as `grep`, say no. Absent: it has none. */
-  readonly answeringCodes?: readonly number[];
   /** Line of the first command in the Markdown file, used in the shell's error messages. */
   readonly codeLine: number;
   /** From the opening to the closing fence line. */

@@ -32,6 +32,8 @@ export interface ShellFacts {
   readonly functions?: readonly string[];
   /** Its commands that set variables which the page does not show, such as `source production.env`. */
   readonly loaders?: readonly string[];
+  /** The exit codes with which its known questions, such as `grep`, say no. */
+  readonly answeringCodes?: readonly number[];
   /** It runs a team's own file, such as `./deploy.sh` or `make`, or prints its environment. So it may read any variable. */
   readonly readsEnvironment?: true;
 }

@@ -29,7 +29,6 @@ const forReaders = new Set([
   'isSqlSize',
   'isRollback',
   'outerNames',
-  'answeringCodes',
   'warning',
 ]);
 

@@ -2,6 +2,7 @@
 import { parse } from 'unbash';
 import type { ShellFacts } from '../../model/shell-facts.ts';
 import { isLoader } from './assignments.ts';
+import { listAnsweringCodes } from './exit-source.ts';
 import { readsEnvironment } from './handed-code.ts';
 import { listNodes } from './tree.ts';
 import { readVariables } from './variables.ts';
@@ -14,6 +15,7 @@ export function readShellFacts(code: string): ShellFacts {
     ...readVariables(script),
     calls: [...new Set(commands.flatMap(({ name }) => name?.value ?? []))],
     functions: nodes.flatMap((node) => (node.type === 'Function' ? node.name.value : [])),
+    answeringCodes: listAnsweringCodes(script),
     loaders: commands
       .filter(isLoader)
       .map(({ name, args }) => [name, ...args].map((each) => each?.text).join(' ')),

@@ -4,7 +4,6 @@ import type { Root } from 'mdast';
 import type { Diagnostic } from '../../model/diagnostic.ts';
 import type { Runbook } from '../../model/runbook.ts';
 import { longestPage, type SourceSpan } from '../../model/source.ts';
-import { withAnsweringCodes } from './answering-codes.ts';
 import { listBlocks, type PageBlock } from './blocks.ts';
 import { allowOneTry } from './decision.ts';
 import { collectDiagnostics, type Report } from './diagnostics.ts';
@@ -78,7 +77,7 @@ export function parseRunbook({ path, text, jqProblem }: PageSource): ParsedRunbo
     lines: source.lines,
     parameters: frontMatter.runbook?.parameters ?? [],
   };
-  const withSql = withSqlFacts(withAnsweringCodes(read.sections), parameters);
+  const withSql = withSqlFacts(read.sections, parameters);
   const noted = withNotes(withSql, source.lines, frontMatter.runbook?.refusals);
   const sections = frontMatter.runbook?.tries === 1 ? allowOneTry(noted) : noted;
   const placed = withRoles(runs ? withOutline(sections, outline, report) : [], headings, blocks);

@@ -102,8 +102,8 @@ test.each([
   ['check-slots', { stdout: 'unused', exitCode: 2 }, 0],
   ['check-slots', { stdout: 'other', stderr: 'Looking for unused slots', exitCode: 1 }, 3],
 ])('`%s` with %j leads to row %s', (code, printed, row) => {
-  const [{ answeringCodes }] = stepsOf(block('bash', code));
-  expect(choose(slots, printed, { code, answeringCodes }).row).toBe(row);
+  const [{ shell }] = stepsOf(block('bash', code));
+  expect(choose(slots, printed, { code, shell }).row).toBe(row);
 });
 
 test.each([3, [0, 3], 'failure'])('with `exit=%s`, an error is an answer', (expectedCode) => {
