@@ -191,10 +191,13 @@ export default {
     {
       name: 'runner-has-one-entry-point',
       comment:
-        'Outside runner/, only runner/index.ts may be imported, runner/mask/secrets.ts by host/, and runner/browser.ts or runner/incident/log/index.ts in a browser. Export from there, or use the CLI.',
+        'Outside runner/, only runner/index.ts may be imported, runner/mask/secrets.ts by host/, runner/system/build-id.ts by the bundler, and runner/browser.ts or runner/incident/log/index.ts in a browser. Export from there, or use the CLI.',
       severity: 'error',
       from: { pathNot: '^(runner|test)/|^runbook\\.config\\.ts$' },
-      to: behind('runner', 'runner/(index|browser|incident/log/index|mask/secrets)\\.ts'),
+      to: behind(
+        'runner',
+        'runner/(index|browser|incident/log/index|mask/secrets|system/build-id)\\.ts',
+      ),
     },
     {
       name: 'site-uses-the-runner-entry-point-only',
