@@ -39,8 +39,8 @@ export async function runScenarios(
       onEnd(run);
     }
   };
-  // A scenario waits for much of its time.
-  await Promise.all(Array.from({ length: 2 * availableParallelism() }, work));
+  // A scenario waits for some of its time, but two for each processor starve the nodes until they lose their primaries.
+  await Promise.all(Array.from({ length: availableParallelism() + 1 }, work));
   return runs;
 }
 

@@ -3,18 +3,17 @@ import type { ProcessorLook } from './host-pressure.ts';
 
 /** Measures over this period, because starting a target causes short peaks. */
 const windowMs = 2_000;
-/** Minimum time between the starts of two runbooks, so that the load of the first becomes measurable. */
-const apartMs = 500;
 
 /**
- * Runbooks mostly wait, so several per processor are fine, unless the host is permanently busy. `stalled`: highest
- * share of time in which tasks may wait for a processor. `idle`: lowest idle share, where the kernel does not report
- * stalls.
+ * Runbooks mostly wait, so several per processor are fine while the host keeps up. A starved target fails its health
+ * checks, so each further runbook waits until the load of the last one has been measured.
+ *
+ * `stalled` is the highest share of time in which tasks may wait for a processor, and `idle` the lowest idle share,
+ * where the kernel does not report stalls. `apartMs` is the least time since the last start.
  */
 const stages = [
-  { perProcessor: 1, stalled: 1, idle: 0 },
-  { perProcessor: 2, stalled: 0.85, idle: 0.05 },
-  { perProcessor: 5, stalled: 0.5, idle: 0.2 },
+  { perProcessor: 1, stalled: 1, idle: 0, apartMs: 500 },
+  { perProcessor: 5, stalled: 0.5, idle: 0.2, apartMs: windowMs },
 ] as const;
 
 export interface Throttle {
@@ -31,7 +30,7 @@ export function createThrottle(processors: number, look: () => ProcessorLook): T
       looks.push(now);
       while ((looks[1]?.atMs ?? now.atMs) <= now.atMs - windowMs) looks.shift();
       const stage = stages.find(({ perProcessor }) => running < perProcessor * processors);
-      if (stage === undefined || now.atMs - begunAt < apartMs) return false;
+      if (stage === undefined || now.atMs - begunAt < stage.apartMs) return false;
       const { stalled, idle } = sharesOf(looks[0] ?? now, now, processors);
       const keepsUp = stalled === undefined ? idle >= stage.idle : stalled <= stage.stalled;
       if (keepsUp) begunAt = now.atMs;

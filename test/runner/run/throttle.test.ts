@@ -21,8 +21,17 @@ describe('the throttle', () => {
     expect(begunOn({ stalled: 1, idle: 0 })).toBe(2);
   });
 
-  test('begins two for each while something waits for a processor most of the time', () => {
-    expect(begunOn({ stalled: 0.8, idle: 0 })).toBe(4);
+  test('begins no more while something waits for a processor most of the time', () => {
+    expect(begunOn({ stalled: 0.8, idle: 0 })).toBe(2);
+  });
+
+  test('begins no more before the load of the first ones shows', () => {
+    let atMs = 0;
+    const look = () => ({ atMs, idleMs: 0, stalledMs: Math.max(0, atMs - 1_200) });
+    const throttle = createThrottle(2, look);
+    let running = 0;
+    for (; atMs < 60_000; atMs += 200) if (throttle.mayBegin(running)) running += 1;
+    expect(running).toBe(2);
   });
 
   test('begins five for each, and no more, on a host that keeps up', () => {
@@ -30,7 +39,7 @@ describe('the throttle', () => {
   });
 
   test('goes by idle processors where nobody counts what waits', () => {
-    expect([0, 0.1, 0.5].map((idle) => begunOn({ idle }))).toEqual([2, 4, 10]);
+    expect([0, 0.1, 0.5].map((idle) => begunOn({ idle }))).toEqual([2, 2, 10]);
   });
 
   test('leaves time between two beginnings', () => {
