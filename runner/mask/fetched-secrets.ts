@@ -26,8 +26,11 @@ export function findFetchedSecrets(
   listPipelines: ListPipelines,
   output: string,
 ): readonly string[] {
+  // A minimum in the pattern would overflow the stack for a word of several megabytes.
+  const words = (output.match(/^\S+$/gm) ?? []).filter(
+    (word) => word.length >= 4 && !isNoValue(word),
+  );
   // Most outputs have no such word, and their step is then not parsed.
-  const words = (output.match(/^\S{4,}$/gm) ?? []).filter((word) => !isNoValue(word));
   return words.length > 0 && listPipelines().some(printsSecret) ? words : [];
 }
 
