@@ -11,10 +11,8 @@ export function* consumedList({ scripts, lines }: CheckedPage): Iterable<Violati
       const program = programOf(command);
       if (program?.name !== 'ssh' || hasOwnInput(command)) continue;
       if (!command.loops.some(({ start }) => readingLoops.includes(start))) continue;
-      const { names, isOpen } = optionsOf(program);
-      const hasHiddenOptions =
-        isOpen && program.args[0]?.variables.some(({ name }) => /OPT|FLAG|ARG/i.test(name));
-      if (hasHiddenOptions || ['-n', '-f', '-N'].some((option) => names.has(option))) continue;
+      const { names } = optionsOf(program);
+      if (['-n', '-f', '-N'].some((option) => names.has(option))) continue;
       yield {
         code: 'check/consumed-list',
         span: codeSpan(lines, step, program.word),

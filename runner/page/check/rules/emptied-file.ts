@@ -7,7 +7,7 @@ import type { Traced } from '../shell/trace.ts';
 import { mayFail } from '../shell/unguarded.ts';
 
 /** Nobody misses what such a file had before. */
-const log = /(?:\.(?:log|out|txt)|\blog|LOG\w*\}?)$/;
+const log = /(?:\.(?:log|out)|\blog|LOG\w*\}?)$/;
 
 /** All commands of a pipeline start at once, so `tee` has emptied its file before the runner sees a failure. */
 export function* emptiedFile({ runbook, traces, lines }: CheckedPage): Iterable<Violation> {

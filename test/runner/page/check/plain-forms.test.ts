@@ -39,6 +39,7 @@ const forms = {
   'check/emptied-file': {
     reported: `
       sed s/a/b/ template | tee app.conf
+      render | sudo tee /etc/pgbouncer/userlist.txt
       render | ssh db1 sudo tee /etc/app.conf`,
     accepted: `
       echo 8 | sudo tee /etc/workers
@@ -51,6 +52,8 @@ const forms = {
   'check/consumed-list': {
     reported: `
       while read -r host; do ssh "$host" reboot; done < hosts
+      while read -r TARGET; do ssh $TARGET reboot; done < hosts
+      while read -r host; do ssh $SSH_OPTS "$host" reboot; done < hosts
       list | while IFS=, read -r host _; do for unit in a b; do timeout 9 ssh $host start $unit; done; done`,
     accepted: `
       while read -r host; do ssh -n "$host" reboot; done < hosts
