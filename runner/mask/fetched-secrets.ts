@@ -26,10 +26,10 @@ export function findFetchedSecrets(
   listPipelines: ListPipelines,
   output: string,
 ): readonly string[] {
-  // A minimum in the pattern would overflow the stack for a word of several megabytes.
-  const words = (output.match(/^\S+$/gm) ?? []).filter(
-    (word) => word.length >= 4 && !isNoValue(word),
-  );
+  // A pattern for a whole line could overflow the stack for a word of several megabytes.
+  const words = output
+    .split(/[\r\n]/)
+    .filter((line) => line.length >= 4 && !/\s/.test(line) && !isNoValue(line));
   // Most outputs have no such word, and their step is then not parsed.
   return words.length > 0 && listPipelines().some(printsSecret) ? words : [];
 }

@@ -2,9 +2,6 @@
 import { shortestKey } from './names.ts';
 import type { Span } from './spans.ts';
 
-/** With `{n,}`, V8 keeps a place on its stack for each character, which a word of megabytes overflows. With `*` it does not. */
-const longWord = new RegExp(String.raw`[\w+/-]{${shortestKey}}[\w+/-]*={0,2}`, 'g');
-
 /** Matches the end of a text that calls the next word public, such as `SHA256:`, `ssh-rsa ` or `"cluster_id": "`. */
 const publicLead =
   /(?:(?:\b|_)(?:sha-?\d+|md5|h1|ssh-\w+|nistp\d+|pub(?:lic)?[ _-]?key|peer|id|uuid)|checksum|digest|fingerprint|hash|etag|integrity|revision)\W{1,8}$|[a-z](?:Id|ID)\W{1,8}$/i;
@@ -16,7 +13,7 @@ const publicBlock = /-----BEGIN [A-Z ]{0,20}(?:CERTIFICATE|PUBLIC KEY)[A-Z ]{0,1
 export function findRandomWords(text: string): readonly Span[] {
   const rest = text.replaceAll(publicBlock, (block) => ' '.repeat(block.length));
   const spans: Span[] = [];
-  for (const { 0: word, index } of rest.matchAll(longWord)) {
+  for (const { word, index } of listLongWords(rest)) {
     const isPublic =
       publicWord.test(word) || publicLead.test(rest.slice(Math.max(0, index - 30), index));
     if (!isPublic && looksRandom(word)) spans.push({ from: index, to: index + word.length });
@@ -24,14 +21,33 @@ export function findRandomWords(text: string): readonly Span[] {
   return spans;
 }
 
+/**
+ * Once a process has compiled many patterns, V8 keeps a place on its stack for each character that `+` or `*` takes,
+ * which a word of megabytes overflows. So the start and the end of a word are searched apart.
+ */
+function* listLongWords(text: string): Iterable<{ word: string; index: number }> {
+  const start = new RegExp(String.raw`[\w+/-]{${shortestKey}}`, 'g');
+  const end = /={1,2}|(?![\w+/-])/g;
+  for (let match = start.exec(text); match !== null; match = start.exec(text)) {
+    end.lastIndex = start.lastIndex;
+    end.test(text);
+    start.lastIndex = end.lastIndex;
+    yield { word: text.slice(match.index, end.lastIndex), index: match.index };
+  }
+}
+
 /** Paths and names have parts that are words. Of those, only a part that is long enough by itself can be a key. */
 function looksRandom(word: string): boolean {
   const parts = word.split(/[/_-]/);
-  const isCompound = parts.some((part) =>
-    /^(?:[a-z]{2}[a-z]+|[A-Z]{3}[A-Z]+|\d{3}\d+)$/.test(part),
-  );
+  const isCompound = parts.some(isPlainPart);
   const candidates = isCompound ? parts.filter(({ length }) => length >= shortestKey) : [word];
   return candidates.some((each) => /[a-z]/.test(each) && /[A-Z]/.test(each) && !readsAsWords(each));
+}
+
+/** Returns whether the part has at least three small letters, or four capitals or digits, and nothing else. */
+function isPlainPart(part: string): boolean {
+  if (!/[^a-z]/.test(part)) return part.length >= 3;
+  return part.length >= 4 && (!/[^A-Z]/.test(part) || !/\D/.test(part));
 }
 
 const shortestMeanWord = 3;
