@@ -83,10 +83,12 @@ export function call(options: Call, send = sendRequest): Promise<HttpResponse> {
 export function sendRequest(options: Call): Promise<HttpResponse> {
   if (!isKnownAddress(options.url))
     return Promise.reject(new NoAnswer('no running node knows its address', false));
-  const { promise, resolve, reject } = Promise.withResolvers<HttpResponse>();
-  const body = options.body === undefined ? undefined : JSON.stringify(options.body);
   const watch = connectionWatch;
   const absence = watch?.begin(options.url);
+  // Node would still connect for an aborted request, and that socket would keep the process alive for minutes.
+  if (absence?.aborted) return Promise.reject(describeTimeout(absence.reason, false));
+  const { promise, resolve, reject } = Promise.withResolvers<HttpResponse>();
+  const body = options.body === undefined ? undefined : JSON.stringify(options.body);
   const timeout = AbortSignal.timeout(options.timeoutMs);
   let connected = false;
   const noteConnection = (): void => {
@@ -136,9 +138,13 @@ export function sendRequest(options: Call): Promise<HttpResponse> {
   return promise;
 }
 
+function describeTimeout(timeoutMs: number, maySent: boolean): NoAnswer {
+  return new NoAnswer(`no answer within ${timeoutMs} ms`, maySent, 'timeout');
+}
+
 function toNoAnswer(error: Error, timeoutMs: number, maySent: boolean): NoAnswer {
   if (error.name === 'AbortError' || error.name === 'TimeoutError')
-    return new NoAnswer(`no answer within ${timeoutMs} ms`, maySent, 'timeout');
+    return describeTimeout(timeoutMs, maySent);
   const code = (error as NodeJS.ErrnoException).code;
   if (code === 'ECONNREFUSED') return new NoAnswer('connection refused', maySent, 'refused');
   if (code === 'ECONNRESET') return new NoAnswer('connection reset', maySent, 'reset');

@@ -1,4 +1,5 @@
 // A host that is away costs one short wait, and one that is only slow gets the whole time. All are on loopback.
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
@@ -48,6 +49,20 @@ describe('over HTTP', needs('Linux', process.platform === 'linux'), () => {
     await expect(ask(url, 60_000)).rejects.toMatchObject(failure);
     await expect(ask(url, 60_000)).rejects.toMatchObject(failure);
     expect(watch.listSuspects()).toEqual(['db-b']);
+  });
+
+  test('no connection to it is left, which would keep the command from ending', async () => {
+    const url = await startAbsentHost();
+    const sockets = [];
+    const note = ({ socket }) => sockets.push(socket);
+    subscribe('net.client.socket', note);
+    onTestFinished(() => void unsubscribe('net.client.socket', note));
+    using watch = new AbsenceWatch();
+    watch.noteMembers([{ id: 'db-b', url, state: 'dead' }]);
+    await expect(ask(url, 60_000)).rejects.toThrow();
+    await expect(ask(url, 60_000)).rejects.toThrow();
+    expect(sockets.length).toBeGreaterThan(0);
+    expect(sockets.filter(({ destroyed }) => !destroyed).length).toBe(0);
   });
 
   test('it gets the whole time if one node still hears from it', async () => {
