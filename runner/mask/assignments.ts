@@ -91,6 +91,8 @@ function isSetting({ name, syntax, separator, before, after }: Assignment, given
   // Any program has keys and sessions, as in `session=backup-2026`.
   if (/^(?:key|session|sig)$/i.test(name) && name !== 'KEY') return /[A-Za-z\d]{16}/.test(given);
   if (!/^:[ \t]*$/.test(separator)) return true;
+  // `password:  16 bytes`, as `kubectl describe` shows a Secret
+  if (/^\d+$/.test(given) && /^ bytes\b/.test(after)) return false;
   // `/etc/db/cluster-secret: too short`, `PASS: test_1`, `arn:aws:secret:shop`
   if (before.endsWith('/') || name === 'PASS' || (separator === ':' && before.endsWith(':')))
     return looksGenerated(given) && separator === ':' && before.endsWith('/');

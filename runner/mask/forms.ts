@@ -92,7 +92,7 @@ const forms = [
 
 /** Matches a secret in a sentence, as in `the password is hunter22` or `password for root@db: hunter22`. */
 const inSentence =
-  /\b(?:password|passphrase|token|api key(?= is))(?:(?: is generated)? for (?:the )?(?:user |account |role )?\S{1,80}(?: user)?:| is:?| was| to)?[ \t]{1,40}["'`]?([^\s"'`]*[^\s"'`.,;:)])/dgi;
+  /\b(?:password|passphrase|token|api key(?= is))(?:(?: is generated)? for (?:the )?(?:user |account |role )?\S{1,80}(?: user)?(?::| is:?| was)| is:?| was| to)?[ \t]{1,40}["'`]?([^\s"'`]*[^\s"'`.,;:)])/dgi;
 
 type Finder = (text: string) => readonly Span[];
 

@@ -55,9 +55,9 @@ function locateValue(value: string, start: number): readonly Span[] {
   return length === 0 ? [] : [{ from, to: from + length }];
 }
 
-/** Matches the members of `data` in compact JSON, such as the annotation of `kubectl apply`, which may be in a string. */
+/** Matches the members of `data` in compact JSON, such as the annotation of `kubectl apply`, which may be in a string. Only a Secret has `stringData`. */
 const compactData = compileForm(
-  /"(?:data|stringData)\\?":\{([^{}\n]+)\}(?=(?:,\\?"immutable\\?":\w+)?,\\?"kind\\?":\\?"Secret\b)/,
+  /"stringData\\?":\{([^{}\n]+)\}|"data\\?":\{([^{}\n]+)\}(?=(?:,\\?"immutable\\?":\w+)?,\\?"kind\\?":\\?"Secret\b)/,
 );
 const compactValue = compileForm(/":\\?"((?:[^"\\]|\\[^"])+)/);
 

@@ -1,8 +1,9 @@
 // The one masker between a command's output and all that is written or sent. It hides the secrets that it has been told,
 // in every spelling, and whatever has the form of one. Deterministic, and in time that grows with the text alone.
 import { shortestSecret } from '../model/parameter-value.ts';
+import type { PrintedPipeline } from '../model/printed-pipeline.ts';
 import { findAllForms } from './all-forms.ts';
-import { findFetchedSecrets, type ListPipelines } from './fetched-secrets.ts';
+import { findFetchedSecrets, type ListPipelines, printsFields } from './fetched-secrets.ts';
 import { type Found, findPieces, unmistakableLength } from './find-pieces.ts';
 import { isNamedSecret } from './names.ts';
 import { type Needle, needlesOf, wholeNeedlesOf } from './needles.ts';
@@ -75,6 +76,13 @@ export class Masker {
       this.#formCount += 1;
       this.add(byForm, value, { isGuess: true });
     }
+  }
+
+  /** Adds the value of a variable that these pipelines have fetched from a store for secrets, whatever its name. */
+  learnFetched(name: string, value: string, pipelines: readonly PrintedPipeline[]): void {
+    this.learnForms(value, '', () => pipelines);
+    const isWhole = !pipelines.some(printsFields) && value.length <= learnedMax.characters;
+    if (isWhole && isDistinct(value, 12)) this.add(name, value, { isGuess: true });
   }
 
   knows(name: string): boolean {

@@ -68,6 +68,12 @@ export function namesSecret(name: string): boolean {
   return kind === 'password' || kind === 'token';
 }
 
+/** Returns whether a field of a stored secret is none itself, as `host` and `created_time` are. An address may well be one. */
+export function namesPlainField(name: string): boolean {
+  const last = name.toLowerCase().split(/[_.-]/).at(-1) ?? '';
+  return describingWord.test(last) && !/^ur[il]$/.test(last) && classifyName(name) === undefined;
+}
+
 /** Matches a part of a name such as `smtp_pw`, `keyring` or `sentry_dsn`, but not `auth_mode`. */
 const suspectPart =
   /pass|key|secret|token|credential|bearer|cookie|webhook|licen[sc]e|salt|dsn|auth(?![_-]mode)|(?:pwd?|pin|(?<![a-z])(?:psk|community))(?![a-z])/i;
@@ -142,7 +148,9 @@ const objectWord = /\b(?:ca|certs?|config|cred(?:ential)?s|registry|tls)\b/;
 function namesObject(name: string, value: string): boolean {
   if (/(?:existing|pull|tls|k8s)[_-]?secret$/i.test(name)) return /^[a-z][a-z\d.-]*$/.test(value);
   const isName = /^[a-z]+\d?(?:[.-](?:[a-z]+\d?|\d{1,4}))+$/.test(value);
-  const mayBePassphrase = value.split(/[.-]/).length > 2 && !objectWord.test(value);
+  // `Secret` is how Kubernetes spells the kind, and a setting is hardly ever spelled so.
+  const mayBePassphrase =
+    name !== 'Secret' && value.split(/[.-]/).length > 2 && !objectWord.test(value);
   return /^-*secret$/i.test(name) && isName && !mayBePassphrase;
 }
 

@@ -28,6 +28,13 @@ test.each([
   expect(findLeaks(written, { secret })).toEqual([]);
 });
 
+test('a variable that gets a fetched secret is one, wherever a command prints it', async () => {
+  const code = 'V=$(jq -r .password FILE); sed "s/^/cannot log in with $V/" <<<"."';
+  const written = await fail(code, 'settings', '{"password":"Zq8rWm3Kp7xTv9"}');
+  expect(written['stdout']).toContain('cannot log in with [');
+  expect(findLeaks(written, { secret: 'Zq8rWm3Kp7xTv9' })).toEqual([]);
+});
+
 test.each([
   ['cat FILE', 'container.id'],
   ['cat FILE | grep .', 'backup.sha256'],

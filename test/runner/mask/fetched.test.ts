@@ -17,6 +17,8 @@ test.for([
   'echo "$(kubectl get secret db -o json | jq -r .data.login | base64 -d)"',
   'vault kv get -field=password secret/db',
   'aws secretsmanager get-secret-value --secret-id db --query SecretString --output text',
+  'vault kv get -field=conn secret/db',
+  'terraform output -raw db_password',
   'gcloud secrets versions access latest --secret db',
   'kubectl exec db-0 -- printenv DB_PASSWORD',
   'jq -r .db.password settings.json',
@@ -36,12 +38,35 @@ test.for([
   'KEY=$(jq -r .password settings.json)\nhostname',
   '# jq -r .password settings.json\nhostname',
   'vault kv get -field=host secret/db',
+  'terraform output -raw cluster_name',
   'login --password "$(vault kv get -field=password secret/db)"',
   'echo "next: jq -r .password settings.json"; hostname',
   '{\njq -r .password settings.json\n} > saved\nhostname',
   "ssh db-a 'jq -r .password settings.json > saved; hostname'",
 ])('the output of %j stays', (code) => {
   expect(maskOutput(code, 'db-17a4c\n')).toBe('db-17a4c\n');
+});
+
+const fetch = "kubectl get secret db -o jsonpath='{.data.conn}' | base64 -d";
+
+test.for([
+  [`echo "login with admin / $(${fetch})"; hostname`, 'login with admin / §\ndb-17a4c'],
+  [`for db in a b; do V=$(${fetch}); echo "$db has $V (new)"; done`, 'a has § (new)'],
+  [`printf 'on %s: <%s>\\n' "$HOST" "$(${fetch})"`, 'on db-17a4c: <§>'],
+  [`f() { local v; v=$(${fetch}); w="at $v"; echo using "$w"; }; f`, 'using at §'],
+  ["kubectl get secret db -o json | jq '.data | map_values(@base64d)'", '{\n  "conn": "§"\n}'],
+  ["kubectl get secret db -o jsonpath='{.data}'", '{"conn":"§","host":"db-17a4c"}'],
+  ["kubectl get secret db -o go-template='{{range $k,$v := .data}}…{{end}}'", 'conn: §'],
+  [
+    'vault kv get kv/db',
+    'created_time    2027-01-08T10:00:00Z\n\nKey    Value\n---    -----\nconn   §',
+  ],
+  ['cat applied', '{"kind":"Secret","metadata":{"name":"db"},"stringData":{"conn":"§"}}'],
+  ['cat news', 'The password for user admin is §'],
+  ['kubectl describe secret db', 'password:  16 bytes\nSecret: rook-ceph-mon'],
+] as const)('of what %j prints, only the secret is masked', ([code, output]) => {
+  const masked = maskOutput(code, output.replaceAll('§', 'Vq81xkkT0p'));
+  expect(masked.replaceAll(/\[(?:masked|secret)\]/g, '§')).toBe(output);
 });
 
 const createObject = (kind: string, value: string) => ({
