@@ -1,8 +1,8 @@
 // The one source of the environment variables of all that a run starts: its shells, the audit's recorder, the shell
 // of `train` and the scripts of `--keep`. A test gets nothing of the caller's that its project has not named.
-import { statSync } from 'node:fs';
+import { readdirSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { isTest, type Plan } from '../../model/plan.ts';
 import { ownKubeConfig, testKubeConfig } from '../../shell/kube-config.ts';
 import { provideHome } from '../../shell/test-home.ts';
@@ -55,13 +55,26 @@ function listStubFolders({ fixture }: Plan): readonly string[] {
   return (fixture?.fixture?.path ?? []).map((path) => resolve(dirname(fixture?.file ?? ''), path));
 }
 
-/** Returns why the plan must not start: without the folder of its stubs, a test would call the real programs. */
+/** Returns why the plan must not start: without its stubs, a test would call the real programs. */
 export function findMissingStubs(plan: Plan): string | undefined {
-  const missing = listStubFolders(plan).find(
+  const folders = listStubFolders(plan);
+  const missing = folders.find(
     (folder) => !statSync(folder, { throwIfNoEntry: false })?.isDirectory(),
   );
+  if (missing !== undefined)
+    return `The folder \`${missing}\` does not exist. Create it, or correct \`path\` in \`${plan.fixture?.file}\``;
+  const idle = folders
+    .flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)))
+    .find(isIdleStub);
   return (
-    missing &&
-    `The folder \`${missing}\` does not exist. Create it, or correct \`path\` in \`${plan.fixture?.file}\``
+    idle &&
+    `A stub is not executable, so the real program would run. Run \`chmod +x ${idle}\`, or move the file away if it is no stub`
   );
+}
+
+/** A stub's data, such as `answer.json` or `README`, may lie beside it. */
+function isIdleStub(path: string): boolean {
+  if (!/^[a-z][\w+-]*(?:\.\d+)*$/.test(basename(path))) return false;
+  const stats = statSync(path, { throwIfNoEntry: false });
+  return stats?.isFile() === true && (stats.mode & 0o111) === 0;
 }

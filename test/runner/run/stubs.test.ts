@@ -1,5 +1,5 @@
 // The folders of a fixture's `path` come first in its tests, and in no run on a target.
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -35,6 +35,14 @@ test('a test finds the stubs first, and a run on a target does not find them', a
 test('a test does not start without its stubs', () => {
   expect(findMissingStubs(plan('stubs'))).toBeUndefined();
   expect(findMissingStubs(plan('stub'))).toMatch(/_fixtures\/stub` does not exist/);
+});
+
+test('a test does not start with a stub that the shell would pass over', () => {
+  writeFileSync(join(stubs, 'answer.json'), '{}');
+  writeFileSync(join(stubs, 'systemctl'), '#!/bin/sh\n');
+  expect(findMissingStubs(plan('stubs'))).toContain(`chmod +x ${stubs}/systemctl`);
+  chmodSync(join(stubs, 'systemctl'), 0o755);
+  expect(findMissingStubs(plan('stubs'))).toBeUndefined();
 });
 
 test.each(['../bin', 'stubs/../../bin', '/usr/bin', '~/bin', 'a:b'])(
