@@ -209,7 +209,7 @@ async function describeUnset(
   if (missing === undefined) return undefined;
   return required.includes(missing)
     ? `\`${missing}\` has no value here: the step or row that sets it was not reached, or its turn of a loop has ended`
-    : `\`${missing}\` has no value, and nothing on the page sets it, so the change has not run. Export it, and for a test name it in \`passEnv\` of the config; or write \`\${${missing}:-}\` if it may be empty`;
+    : `\`${missing}\` has no value, and nothing on the page sets it in time, so the change has not run. Export it, and for a test name it in \`passEnv\` of the config; or write \`\${${missing}:-}\` if it may be empty`;
 }
 
 /** Keeps what the judges of a scenario need: the output of the page's first command, and the times of its changes. */

@@ -39,6 +39,13 @@ async function runInBash(code, tries, { folder, env }, seed) {
   return files.map(readCalls);
 }
 
+/** Returns the index of the first call of the failing command, or that of the call which still has to follow it. */
+function findLastCall(calls, failing, following) {
+  const names = calls.map((call) => call.split(' ')[0]);
+  const first = names.indexOf(failing);
+  return first < 0 || following === undefined ? first : names.indexOf(following, first + 1);
+}
+
 /** Returns a description of each try in which the runner differs from bash, or stops in the wrong place. */
 async function findDifferences(seed, shell, bench) {
   const program = drawProgram(seed, bench.isOldBash);
@@ -53,7 +60,7 @@ async function findDifferences(seed, shell, bench) {
     shell.session.prepend(`CALLS=${file} FAILING=${failing} HOW=${how}; `);
     const { outcome, reason } = judgeStep(step, await shell.observe(text), {});
     const all = inBash[index];
-    const place = all.findIndex((call) => call.split(' ')[0] === `${failing}`);
+    const place = findLastCall(all, `${failing}`, program.lastCalls.get(failing));
     const expected =
       mustStop && place >= 0
         ? { outcome: 'fail', calls: all.slice(0, place + 1) }

@@ -2,7 +2,9 @@
 
 import { basename } from 'node:path';
 import { UserError } from '../../errors.ts';
+import type { Diagnostic } from '../../model/diagnostic.ts';
 import { allSteps } from '../../model/outline.ts';
+import type { Runbook } from '../../model/runbook.ts';
 import { longestPage } from '../../model/source.ts';
 import { classOf } from '../../model/step-class.ts';
 import { checkRunbook } from '../../page/check/check-runbook.ts';
@@ -102,6 +104,8 @@ function checked(file: string, page: ImportedPage & Conversion): Conversion {
     return { ...(text && { text }), steps: 0, notes: [describeCopy(locate(line), reason)] };
   };
   const error = found.find(({ severity }) => severity === 'error');
+  const rest = error && leaveRefusedStep(page, runbook, error);
+  if (rest !== undefined) return checked(file, rest);
   if (error !== undefined) return copy(error.span.line, error.message);
   // A block that only the runner finds would lack `risk=unknown`.
   if (allSteps(runbook).length !== page.steps)
@@ -115,6 +119,40 @@ function checked(file: string, page: ImportedPage & Conversion): Conversion {
       ({ span, message }): ImportNote => ({ line: locate(span.line), message, isSuggestion: true }),
     );
   return { ...page, notes: [...page.notes, ...stuck] };
+}
+
+/** A person can run such a step as before, because only the runner would miss its failure. */
+const unwatchableCodes = [
+  'check/ambiguous-no',
+  'check/cut-off-change',
+  'check/hidden-failure',
+  'check/printed-failure',
+  'check/unstoppable-change',
+];
+
+/** Returns the page with the step of this error as one by hand, so that the other steps still run. */
+function leaveRefusedStep(
+  page: ImportedPage & Conversion,
+  runbook: Runbook,
+  { code, span, message, hint }: Diagnostic,
+): (ImportedPage & Conversion) | undefined {
+  const step = allSteps(runbook).findLast((each) => each.span.line <= span.line);
+  if (!unwatchableCodes.includes(code) || step === undefined || step.isByHand) return undefined;
+  const lines = page.text.split('\n');
+  const fence = step.span.line - 1;
+  const note: ImportNote = {
+    line: page.origins?.[span.line - 1] ?? 1,
+    message: `this is a step by hand. ${message}: ${hint}. Then remove \`by=hand\``,
+    isSuggestion: true,
+    unrun: 'step',
+  };
+  const text = lines.with(fence, `${lines[fence]} by=hand`).join('\n');
+  const after = { ...page, text, notes: [...page.notes, note] };
+  // A fence that does not take the word would come here again and again.
+  const isLeft = allSteps(parseRunbook({ path: runbook.file, text }).runbook).some(
+    (each) => each.span.line === step.span.line && each.isByHand,
+  );
+  return isLeft ? after : undefined;
 }
 
 function describeCopy(line: number, reason: string): ImportNote {

@@ -6,7 +6,8 @@ import type { ReachedStep, ShellLoss, ShellView } from '../../run/step-controlle
 import { describeParts } from '../screens/briefing.ts';
 
 export function describeMissing(name: string, { outerNames }: Step): string {
-  if (outerNames?.includes(name)) return `\`${name}\` is not set, and nothing on the page sets it.`;
+  if (outerNames?.includes(name))
+    return `\`${name}\` is not set, and nothing on the page sets it in time.`;
   return `\`${name}\` is not set: the step that sets it failed or did not run, or its shell is gone.`;
 }
 

@@ -163,7 +163,8 @@ function findFirstStatement(node: CommandNode): Statement | undefined {
     : undefined;
 }
 
-function expands(variable: string, part: SyntaxNode): boolean {
+/** Returns whether this part of a word is the value of the variable. */
+export function expands(variable: string, part: SyntaxNode): boolean {
   if (part.type === 'SimpleExpansion') return part.text === `$${variable}`;
   if (part.type === 'ParameterExpansion') return part.parameter === variable;
   return part.type === 'ArithmeticWord' && part.value.split('[')[0] === variable;

@@ -175,11 +175,12 @@ class Walker {
 
   #visitCommand(node: Command, flow: Flow): void {
     const assigned = listAssigned(node);
+    // In `A=1 B=$A command "$A"`, the second assignment sees the first, and the argument does not.
+    const ofPrefix = node.name === undefined ? flow : branch(flow);
     for (const child of listChildren(node)) {
-      this.visit(child, flow);
-      // In `A=1 B=$A`, the second assignment sees the first.
-      if (node.name === undefined && child.type === 'Assignment' && !child.append && !child.index)
-        flow.certain.add(child.name);
+      const isPrefix = child.type === 'Assignment' && node.prefix.includes(child);
+      this.visit(child, isPrefix ? ofPrefix : flow);
+      if (isPrefix && !child.append && !child.index) ofPrefix.certain.add(child.name);
     }
     const words = listWords(node);
     // A program such as `env` or `docker run -e` sets these for the command that it runs.

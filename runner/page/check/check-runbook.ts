@@ -12,8 +12,10 @@ import { allOfNothing } from './rules/all-of-nothing.ts';
 import { ambiguousNo } from './rules/ambiguous-no.ts';
 import { consumedList } from './rules/consumed-list.ts';
 import { cutOffChange } from './rules/cut-off-change.ts';
+import { cutOffInput } from './rules/cut-off-input.ts';
 import { discardedFailure, unstoppableChange } from './rules/discarded-failure.ts';
 import { emptiedFile } from './rules/emptied-file.ts';
+import { exhaustedLoop } from './rules/exhausted-loop.ts';
 import { fenceInStep } from './rules/fence-in-step.ts';
 import { auditSteps, fixture } from './rules/fixture.ts';
 import { foreignPlaceholder } from './rules/foreign-placeholder.ts';
@@ -30,6 +32,7 @@ import { misplacedUnchecked } from './rules/misplaced-unchecked.ts';
 import { noStep } from './rules/no-step.ts';
 import { onlyExitCode } from './rules/only-exit-code.ts';
 import { onlyInRollback } from './rules/only-in-rollback.ts';
+import { printedFailure } from './rules/printed-failure.ts';
 import { prompt } from './rules/prompt.ts';
 import { repeatedChange } from './rules/repeated-change.ts';
 import { scenario } from './rules/scenario.ts';
@@ -90,6 +93,9 @@ const rules: readonly Rule[] = [
   unknownClient,
   unchainedChange,
   unstoppableChange,
+  cutOffInput,
+  printedFailure,
+  exhaustedLoop,
   discardedFailure,
   cutOffChange,
   ambiguousNo,

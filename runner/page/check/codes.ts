@@ -72,7 +72,7 @@ export const checkCodes = {
   'check/needless-silence': {
     severity: 'warning',
     meaning:
-      'A comment silences a check without a reason, or names a check that does not exist or finds nothing there.',
+      'A comment has no reason, so it silences nothing. Or it names a check that does not exist or finds nothing there.',
     fix: 'Write `<!-- runbook ignore check/NAME: the reason -->` directly above the block, or remove the comment.',
   },
   'check/no-step': {
@@ -102,7 +102,7 @@ export const checkCodes = {
   'check/unclear-rollback': {
     severity: 'error',
     meaning:
-      'A section with a change stands below another change, and its heading only resembles *Rollback*, as *Rolling back* does. Or a numbered *Rollback* stands between other steps. A run might take back what it has just done, or leave out a step.',
+      'A section with a change stands below another change, and its heading only resembles *Rollback*, as *Rolling back*, *Fallback* and a bold line do. Or a numbered *Rollback* stands between other steps. A run might take back what it has just done, or leave out a step.',
     fix: 'If the section takes the other steps back, call it `Rollback`, or begin its heading with `Rollback:`. If it should run in its turn, write `<!-- runbook ignore check/unclear-rollback: the reason -->` above the heading.',
   },
   'check/unseen-change': {
@@ -190,7 +190,7 @@ export const checkCodes = {
     severity: 'error',
     meaning:
       'A second shell, as behind `ssh` or `sh -c`, runs several commands and reports only the last one. The step would pass although another has failed.',
-    fix: 'Join the commands with `&&`, or begin them with `set -e`. Move a pipe out of the quotes, or use bash with `set -o pipefail`.',
+    fix: 'Join the commands with `&&`, or begin them with `set -e`. Move a pipe out of the quotes, or use bash with `set -o pipefail`. `set -e` sees no failure before `&&` or in the `$(…)` of an argument, so give those commands a place of their own.',
   },
   'check/unchained-change': {
     severity: 'warning',
@@ -213,8 +213,8 @@ export const checkCodes = {
   'check/unstoppable-change': {
     severity: 'error',
     meaning:
-      'A command with `$(…)` stands before a pipe that leads to a change. All commands of a pipeline start at once, so nothing can stop the change if the substitution fails.',
-    fix: 'Assign the value first, as in `KEY=$(cat key) && echo "$KEY" | sudo tee app.key`.',
+      'A command with `$(…)` stands before a pipe that leads to a change. All commands of a pipeline start at once, so nothing can stop the change if the substitution fails. Or several commands write into that pipe or into `<(…)`, and a later one may change something, so a failure would leave the change with a part of its input.',
+    fix: 'Assign the value first, as in `KEY=$(cat key) && echo "$KEY" | sudo tee app.key`. Collect the output of several commands in a variable or a file first.',
   },
   'check/cut-off-change': {
     severity: 'error',
@@ -227,6 +227,26 @@ export const checkCodes = {
     meaning:
       'A change runs if `kubectl exec` fails. It ends with 1 both for a no of its command and for an error of its own, such as an expired login.',
     fix: "Let the command print its answer, as in `STATE=$(kubectl exec db -- sh -c 'test -e lock && echo yes || echo no')`, and test that.",
+  },
+  'check/doubtful-no': {
+    severity: 'warning',
+    isOverlooked: true,
+    meaning:
+      'A change runs if a command behind `sudo` or `timeout` says no. It also runs if `sudo` asks for a password, or if the command is only slow.',
+    fix: "Let the command print its answer, as in `STATE=$(sudo sh -c 'test -e lock && echo yes || echo no')`, and test that.",
+  },
+  'check/printed-failure': {
+    severity: 'error',
+    meaning:
+      'A change saves `$?` or reads `$PIPESTATUS`, so the runner leaves the failure to the step. But the step only prints the code, and goes on.',
+    fix: 'Leave the exit code to the runner, which shows it, or test it. Write `|| true` after a command that may fail.',
+  },
+  'check/exhausted-loop': {
+    severity: 'warning',
+    isOverlooked: true,
+    meaning:
+      'A loop tries a command several times, and a change follows it. If every attempt gets a no, the loop ends all the same, and the change runs.',
+    fix: 'Wait in a step of its own with `within=`, or ask once more after the loop, as in `probe && change`.',
   },
   'check/emptied-file': {
     severity: 'warning',

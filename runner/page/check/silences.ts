@@ -56,8 +56,9 @@ function removeSilenced(
   isKnown: (code: string) => boolean,
 ): readonly Violation[] {
   const used = new Set<Silence>();
+  const reasoned = silences.filter(({ reason }) => reason !== '');
   const left = findings.filter(({ code, span }) => {
-    const silence = silences.find(
+    const silence = reasoned.find(
       (each) => each.code === code && span.line >= each.from && span.line <= each.to,
     );
     if (silence !== undefined) used.add(silence);

@@ -10,6 +10,14 @@ const rollbackTitle = /^(?:\d+[.)] )?roll[ -]?back(?: (?:procedure|plan|steps))?
 const similarTitle =
   /\b(?:roll(?:ing)?(?: \w+){0,3}[ -]?backs?|revert(?:ing)?|undo(?:ing)?|back(?:ing)?[ -]?out|go(?:ing)? back)\b/i;
 
+/** Matches `Fallback`, `Downgrade`, `Restore the previous version` and `If something goes wrong`. */
+const retreatTitle =
+  /\b(?:fall(?:ing)?[ -]?back|downgrad(?:e|ing)|(?:restor(?:e|ing)|return(?:ing)? to) the (?:previous|old|last|former|original)|if (?:\w+ ){1,3}(?:goes|went) wrong)\b/i;
+
+export function resemblesRollback(title: string): boolean {
+  return similarTitle.test(title) || retreatTitle.test(title);
+}
+
 /** The anchor decides, so that a translated heading can keep it. */
 export function isVerificationAnchor(anchor: string): boolean {
   return /^(?:\d+-)?verification$/.test(anchor);
@@ -51,7 +59,7 @@ function readRole(heading: Heading, body: readonly Step[]): HeadingRole | undefi
       ? 'numbered-rollback'
       : 'rollback';
   if ([anchor, ...formerAnchors].some(isVerificationAnchor)) return 'verification';
-  return similarTitle.test(title) ? 'like-rollback' : undefined;
+  return resemblesRollback(title) ? 'like-rollback' : undefined;
 }
 
 function standsBetweenSteps(heading: Heading, body: readonly Step[]): boolean {

@@ -57,7 +57,12 @@ export const pipeStatus = '${__rb_check:+"${PIPESTATUS[@]}"}';
  * Returns an expansion that follows a substitution. It is empty, unless the step must stop. Then it divides by zero, which
  * is the only way to keep bash from running the command whose words it expands.
  */
-export function writeGuard(line: number, consequence: string, rule: string): string {
-  const offset = `$(__rb_check _ $? substitution ${line} ${consequence} ${rule} _)`;
+export function writeGuard(
+  line: number,
+  consequence: string,
+  rule: string,
+  isHarmless: boolean,
+): string {
+  const offset = `$(__rb_check _ $? substitution ${line} ${consequence} ${rule} ${Number(isHarmless)} _)`;
   return `\${__rb_check:+\${__rb_success[$?]-\${__rb_empty:${offset}}}}`;
 }

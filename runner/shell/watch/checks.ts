@@ -27,6 +27,7 @@ import { jobChecks } from './job-checks.ts';
 import { loopChecks } from './loop-checks.ts';
 import { ruleChecks } from './rule-checks.ts';
 import { stopWord, subshellChecks } from './subshell-checks.ts';
+import { writerChecks } from './writer-checks.ts';
 
 /** A function that foreign code calls, such as a library's `retry`, may well be allowed to fail. */
 const unknownCaller = allContexts.findIndex(({ tolerance }) => tolerance === 'handled');
@@ -96,8 +97,9 @@ __rb_abort() {
   builtin : $((${stopWord} / 0))
 }
 
-__rb_stop() { __rb_record "$@"; __rb_abort; }
-__rb_follow_stop() { [[ ! -e \${__rb_step_is[stop]} ]] || __rb_abort; }`;
+# These two return in the writer of a pipe, which stops only before its next change.
+__rb_stop() { __rb_record "$@"; __rb_is_writing || __rb_abort; }
+__rb_follow_stop() { [[ ! -e \${__rb_step_is[stop]} ]] || __rb_is_writing || __rb_abort; }`;
 
 const commands = `
 # Usage: __rb_open_line LINE. After an error in an expansion, such as a division by zero, bash drops the rest of a line.
@@ -109,10 +111,11 @@ __rb_open_line() {
 }
 __rb_close_line() { __rb_step_is[line]=; }
 
-# Usage: __rb_before CONTEXTS LOOKS_AT_MESSAGES
+# Usage: __rb_before CONTEXTS LOOKS_AT_MESSAGES MEMBERS
 __rb_before() {
-  __rb_follow_stop
-  [[ \${__rb_step_is[waits]} ]] || __rb_collect_ended
+  [[ \${__rb_step_is[waits]} ]] || __rb_collect_own
+  [[ ! -e \${__rb_step_is[stop]} ]] || { __rb_is_writing && ! __rb_may_change "$3"; } || __rb_abort
+  __rb_members[__rb_depth]=$3
   __rb_begin_command "$1"
   (($2 == 0)) || __rb_mark
 }
@@ -148,14 +151,14 @@ __rb_after() {
     __rb_rules=\${__rb_rules#*,}
   done
   __rb_step_is[open]= __rb_step_is[judged]=$__rb_depth/$__rb_status
-  ((__rb_failure != 0)) || return 0
+  [[ $__rb_failure != 0 && ! -e \${__rb_step_is[stop]} ]] || { __rb_follow_stop; return 0; }
   ! __rb_postpone "$__rb_consequence" "$__rb_failure" "$__rb_line" || return 0
   for __rb_code in \${__rb_others[@]+"\${__rb_others[@]}"}; do __rb_n pipe "$__rb_code" 0; done
   __rb_choose "$__rb_consequence"
-  [[ $__rb_choice == 1 ]] || __rb_stop early "$__rb_failure" "$__rb_line"
+  if [[ $__rb_choice != 1 ]]; then __rb_stop early "$__rb_failure" "$__rb_line"
+  elif ((__rb_status != __rb_failure)); then __rb_stop other "$__rb_failure" "$__rb_line"
   # Nothing follows, so an exit code that bash passes on needs no stop.
-  ((__rb_status == __rb_failure)) || __rb_stop other "$__rb_failure" "$__rb_line"
-  [[ \${__rb_step_is[job]} ]] || __rb_report other "$__rb_failure" "$__rb_line"
+  elif [[ -z \${__rb_step_is[job]} ]]; then __rb_report other "$__rb_failure" "$__rb_line"; fi
 }
 
 # Usage: __rb_negation LINE CONSEQUENCE RULES RULES_WITH_PIPEFAIL RULE_OF_RESULT CODE…
@@ -169,7 +172,8 @@ __rb_negation() {
 
 const steps = `
 __rb_check=__rb_check __rb_empty= __rb_success=('') __rb_steps_begun=(0) __rb_pipelines_begun=(0)
-__rb_callers=() __rb_marks=() __rb_jobs=() __rb_evaluates=() __rb_tries=() __rb_try_owners=()
+__rb_callers=() __rb_marks=() __rb_jobs=() __rb_evaluates=() __rb_tries=() __rb_try_owners=() __rb_members=()
+declare -A __rb_last_errors=()
 declare -A __rb_step_is=([running]= [stop]= [shift]=0 [line]= [open]= [trapped]= [job]= [waits]= [eval]=)
 __rb_step_is+=([judged]= [writer]= [token]= [parent]=)
 
@@ -179,7 +183,7 @@ __rb_return() { return "$1"; }
 __rb_begin() {
   __rb_step_is[running]=1 __rb_step_is[line]= __rb_step_is[open]= __rb_step_is[job]= __rb_step_is[trapped]= __rb_step_is[shift]=$1
   __rb_step_is[stop]=$__rb_d/stop-$BASHPID-$((++__rb_steps_begun[0]))
-  __rb_callers=() __rb_tries=() __rb_try_owners=() __rb_result=(1)
+  __rb_callers=() __rb_tries=() __rb_try_owners=() __rb_members=() __rb_last_errors=() __rb_result=(1)
   (($2 == 0)) || __rb_step_is[waits]=1
   (($3 == 0)) || __rb_touch "$__rb_d/kills" || [[ 1 ]]
 }
@@ -213,6 +217,7 @@ export function defineChecks(mark: string): string {
     ruleChecks,
     commands,
     subshellChecks,
+    writerChecks,
     loopChecks,
     evalChecks,
     jobChecks,

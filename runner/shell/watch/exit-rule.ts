@@ -80,6 +80,9 @@ function describeSource({ name, args, answers, ambiguous, wrappers }: ExitSource
   const traits = { ...program, isQuestion: answers.length > 0, answers, ambiguous };
   if (/grep$/.test(name) && args.some((each) => /^(?:-[a-zA-Z]*c[a-zA-Z]*|--count)$/.test(each)))
     return { ...traits, kind: 'counter' };
+  // With a comparison or a pattern, the 1 of `expr` is a no.
+  if (name === 'expr' && args.every((each, index) => index % 2 === 0 || /^[-+*/%]$/.test(each)))
+    return counter;
   // A program that only a variable names, as in `$SSH db1 reboot`, may be ssh too.
   const isRemote = [...wrappers, name].some((each) => /^(?:ssh|scp|sftp|rsync|\$.*)$/s.test(each));
   return isRemote ? { ...traits, kind: 'remote' } : traits;

@@ -15,6 +15,7 @@ import {
   type While,
 } from 'unbash';
 import { findExitSource } from '../../page/bash/exit-source.ts';
+import { isHarmless } from '../../page/bash/harmless.ts';
 import {
   beginsByReading,
   findAssignedValue,
@@ -66,6 +67,7 @@ import {
   placeStatements,
   takesPlaceOfJob,
 } from './place.ts';
+import { unknownMember } from './writer-checks.ts';
 
 export function insertChecks(text: string, facts: StepFacts, context: Context): WatchedCode {
   // A backslash at the very end stands for itself, and must not escape the check that follows it.
@@ -104,6 +106,8 @@ class Watcher {
   readonly #insertions: Insertion[] = [];
   readonly #code: string;
   readonly #facts: StepFacts;
+  /** The loops around the code that is being read, the innermost last. */
+  readonly #loops: { readonly pos: number; hasAttempt: boolean }[] = [];
 
   constructor(code: string, facts: StepFacts) {
     this.#code = code;
@@ -148,7 +152,7 @@ class Watcher {
   #job({ command, pos, end }: Statement, place: CodePosition): void {
     const contexts = place.contexts.map(inJob);
     const job = { contexts, keepsStatus: false, endsJob: true };
-    const before = writeCall('before', writeContexts(contexts), 0);
+    const before = writeCall('before', writeContexts(contexts), 0, unknownMember);
     this.#insert(pos, `${before}; ${writeCall('before_job')}; `);
     if (command.type === 'AndOr') this.#chain(command, job);
     else this.#members(command, job);
@@ -187,7 +191,11 @@ class Watcher {
       };
       const watch = (given: CodePosition) => this.#pipeline(operand, given);
       if (leadsToBreak(node, index) && !beginsByReading('PIPESTATUS', operand))
-        this.#attempt({ pos: operand.pos, end: operand.end, endsOnSuccess: true }, position, watch);
+        this.#attempt(
+          { pos: operand.pos, end: operand.end, endsOnSuccess: true, breaks: true },
+          position,
+          watch,
+        );
       else watch(position);
       this.#insert(operand.end, '; }');
     }
@@ -195,7 +203,7 @@ class Watcher {
 
   /** Puts checks around a loop's condition, between which an error counts only if it ends the loop. */
   #attempt(
-    { pos, end, endsOnSuccess }: Attempt,
+    { pos, end, endsOnSuccess, breaks }: Attempt,
     place: CodePosition,
     watch: (place: CodePosition) => void,
   ): void {
@@ -206,7 +214,21 @@ class Watcher {
     const consequence = writeConsequence(place.contexts);
     this.#insert(pos, `${writeCall('before_try', pos)}; `);
     watch(change(place, retried));
-    this.#insert(end, `; ${writeCall('after_try', pos, consequence, Number(endsOnSuccess))}`);
+    const loop = breaks ? this.#loops.at(-1) : undefined;
+    if (loop !== undefined) loop.hasAttempt = true;
+    const words = [pos, consequence, Number(endsOnSuccess), ...(loop ? [loop.pos] : [])];
+    this.#insert(end, `; ${writeCall('after_try', ...words)}`);
+  }
+
+  /** A loop that runs out after an error in its last attempt has not got its answer. */
+  #loop({ pos, end }: CommandNode, body: readonly Statement[], place: CodePosition): void {
+    const loop = { pos, hasAttempt: false };
+    this.#loops.push(loop);
+    this.#list(body, { ...change(place, (each) => beforeOthers(each)), endsJob: false });
+    this.#loops.pop();
+    if (!loop.hasAttempt || place.keepsStatus) return;
+    this.#insert(pos, '{ ');
+    this.#insert(end, `; ${writeCall('after_loop', pos, writeConsequence(place.contexts))}; }`);
   }
 
   #pipeline(node: PipelineNode, place: CodePosition): void {
@@ -236,8 +258,12 @@ class Watcher {
       const contexts = place.contexts.map((context) =>
         isValue ? assigned(context) : asLookup(discarded(context, feedsQuestion)),
       );
-      if (!isValue) this.#guard(substitution, contexts);
+      if (!isValue) this.#guard(substitution, contexts, isHarmless(node));
       const statements = listWatchable(substitution);
+      const [first] = statements;
+      const isArgument = substitution.type !== 'ProcessSubstitution' && !isHarmless(node);
+      if (first !== undefined && isArgument && !beginsByReading('PIPESTATUS', first))
+        this.#insert(first.pos, `${writeCall('become_argument')}; `);
       this.#list(statements, { contexts, keepsStatus: false });
       this.#vouch(statements, substitution.pos, accepts.anything);
     }
@@ -252,14 +278,14 @@ class Watcher {
   }
 
   /** Judges the exit code of a substitution, which bash would discard. */
-  #guard(substitution: Substitution, contexts: Contexts): void {
+  #guard(substitution: Substitution, contexts: Contexts, isOfHarmless: boolean): void {
     const first = substitution.script?.commands[0];
     if (first === undefined) return;
     const rule = writeRule(describeSubstitution(substitution), contexts);
     const [line, consequence] = [this.#findLine(substitution.pos), writeConsequence(contexts)];
     if (substitution.type === 'ProcessSubstitution')
       this.#insert(first.pos, `${writeCall('enter', line, consequence, rule)}; `);
-    else this.#insert(substitution.end, writeGuard(line, consequence, rule));
+    else this.#insert(substitution.end, writeGuard(line, consequence, rule, isOfHarmless));
   }
 
   #bodies(node: ReturnType<typeof withoutRedirections>, place: CodePosition): void {
@@ -278,7 +304,7 @@ class Watcher {
       case 'While': {
         const tested = change(place, (each) => handledAs(each, 'tested'));
         this.#condition(node.clause.commands, node, tested);
-        this.#list(node.body.commands, repeated);
+        this.#loop(node, node.body.commands, place);
         return;
       }
       case 'Case':
@@ -288,7 +314,7 @@ class Watcher {
       case 'For':
       case 'ArithmeticFor':
       case 'Select':
-        this.#list(node.body.commands, repeated);
+        this.#loop(node, node.body.commands, place);
         return;
       case 'BraceGroup':
         this.#list(node.body.commands, place);

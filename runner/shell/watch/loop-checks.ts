@@ -2,7 +2,8 @@
 // The functions of the page's shell that watch a loop's condition. An error in there stops the step only if the loop ends.
 //
 // `__rb_tries` has a file for each condition that is running, the innermost last. Any process writes its error to that
-// file. `__rb_try_owners` says which condition each file belongs to.
+// file. `__rb_try_owners` says which condition each file belongs to. `__rb_last_errors` has, for each loop that
+// leaves with `break`, the error of its last attempt.
 import { consequences } from './context.ts';
 
 export const loopChecks = `
@@ -19,7 +20,7 @@ __rb_postpone() {
   [[ -s \${__rb_tries[-1]} ]] || builtin echo "$2 $3" >|"\${__rb_tries[-1]}"
 }
 
-# Usage: __rb_after_try OFFSET CONSEQUENCE ENDS_ON_SUCCESS. It also ends inner conditions that were left with return.
+# Usage: __rb_after_try OFFSET CONSEQUENCE ENDS_ON_SUCCESS [OFFSET_OF_LOOP]. It also ends inner conditions that were left with return.
 __rb_after_try() {
   local __rb_owner= __rb_code= __rb_line
   while ((\${#__rb_tries[@]} > 0)) && [[ $__rb_owner != "$__rb_depth/$1" ]]; do
@@ -30,6 +31,15 @@ __rb_after_try() {
     fi
     builtin unset '__rb_tries[-1]' '__rb_try_owners[-1]'
   done
+  [[ -z \${4-} ]] || __rb_last_errors[$__rb_depth/$4]=\${__rb_code:+$__rb_code $__rb_line}
   [[ $__rb_code ]] && (((__rb_status == 0) == $3)) || return 0
   __rb_postpone "$2" "$__rb_code" "$__rb_line" || __rb_stop early "$__rb_code" "$__rb_line"
+}
+
+# Usage: __rb_after_loop OFFSET CONSEQUENCE
+__rb_after_loop() {
+  local __rb_error=\${__rb_last_errors[$__rb_depth/$1]-}
+  __rb_last_errors[$__rb_depth/$1]=
+  [[ $__rb_error ]] || return 0
+  __rb_postpone "$2" "\${__rb_error% *}" "\${__rb_error#* }" || __rb_stop early "\${__rb_error% *}" "\${__rb_error#* }"
 }`;

@@ -99,14 +99,20 @@ export function planMember(
     looksAtMessages:
       inside.some((context) => looksAtMessages(traits, context)) ||
       listSubstitutions(command).some((each) => describeSubstitution(each).ambiguous.length > 0),
-    braces: hasOwnChecks ? writeOwnChecks() : encloseHereDocument(command, isWriter),
+    braces: hasOwnChecks ? writeOwnChecks() : encloseWriter(node, index),
   };
 }
 
-/** In a substitution, bash 5.2 drops the first semicolon after a here-document, wherever that is. So one follows it. */
-function encloseHereDocument(command: CommandNode, isWriter: boolean): Braces | undefined {
-  const hasOne = isWriter && listRedirections(command).some(({ type }) => type === 'HereDoc');
-  return hasOne ? { opening: '{ ', closing: `; ${writeCall('follow_stop')}; }` } : undefined;
+/** Returns the braces for a command before a pipe whose exit code needs no check in its own process. */
+function encloseWriter(node: PipelineNode, index: number): Braces | undefined {
+  const [command, next] = listMembers(node).slice(index);
+  if (command === undefined || next === undefined) return undefined;
+  const isCompound = command.type !== 'Command' && mayEnclose(node, index);
+  const opening = isCompound ? `{ ${writeCall('become_writer')}; ` : '{ ';
+  // In a substitution, bash 5.2 drops the first semicolon after a here-document, wherever that is. So one follows it.
+  if (listRedirections(command).some(({ type }) => type === 'HereDoc'))
+    return { opening, closing: `; ${writeCall('follow_stop')}; }` };
+  return isCompound ? { opening, closing: '; }' } : undefined;
 }
 
 /** Only a member's own process can tell that its reader has gone, or that checks inside it have accepted its exit code. */

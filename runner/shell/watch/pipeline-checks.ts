@@ -21,6 +21,7 @@ import { handledAs } from './context.ts';
 import { accepts } from './exit-rule.ts';
 import { type MemberChecks, planMember, type StepFacts } from './member-checks.ts';
 import { type CodePosition, isInert } from './place.ts';
+import { unknownMember, writeMembers } from './writer-checks.ts';
 
 export interface PipelineChecks {
   /** Absent if the command needs none. */
@@ -44,10 +45,13 @@ export function planChecks(
   const rules = [rule, members.map((member) => member.ruleWithPipefail).join()];
   const consequence = writeConsequence(contexts);
   const needsMark = members.some((member) => member.looksAtMessages);
+  // No check stands before a command that reads `$PIPESTATUS`, so this one has to stop a writer in its place.
+  const names = writeMembers(listMembers(node)) + (position.keepsStatus ? `,${unknownMember}` : '');
   const before = writeCall(
     'before',
     writeContexts(members.at(-1)?.inside ?? []),
     Number(needsMark),
+    names,
   );
   const after = writeCall('after', facts.line, consequence, ...rules, pipeStatus);
 
@@ -58,7 +62,8 @@ export function planChecks(
     const words = [facts.line, consequence, ...rules, `${result}:`, pipeStatus];
     return { before, after: writeCall('negation', ...words), members };
   }
-  if (!needsMark && isInert(node)) return { before: undefined, after, members };
+  if (!needsMark && !position.keepsStatus && isInert(node))
+    return { before: undefined, after, members };
   if (node.type !== 'Command') return { before, after, members };
   return { before, after, members, ...planBuiltin(node, before, { contexts, rule }, facts) };
 }

@@ -107,6 +107,8 @@ export interface Attempt {
   readonly pos: number;
   readonly end: number;
   readonly endsOnSuccess: boolean;
+  /** It leaves with `break`, so its loop may also end without it. */
+  readonly breaks?: true;
 }
 
 /** Returns the condition of a loop, or that of `if connect; then break; fi`. */
@@ -117,7 +119,7 @@ export function findAttempt(node: If | While): Attempt | undefined {
   if (node.type === 'If') {
     const hasOneBranch = node.elif.length === 0 && node.else === undefined;
     const breaks = findEnding(node.then.commands.at(-1)?.command) === 'break';
-    return hasOneBranch && breaks ? { ...span, endsOnSuccess: true } : undefined;
+    return hasOneBranch && breaks ? { ...span, endsOnSuccess: true, breaks } : undefined;
   }
   // Any error of `while read` ends its loop, so that needs no more checks.
   const isPlain = first === last && first.command.type !== 'AndOr' && isInert(first.command);

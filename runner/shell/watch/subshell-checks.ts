@@ -5,8 +5,6 @@
 export const stopWord = '__rb_stopped';
 
 export const subshellChecks = `
-__rb_become_writer() { __rb_step_is[writer]=1; }
-
 # Usage: __rb_before_member CONTEXTS CONTEXTS_WITH_PIPEFAIL IS_WRITER NAME
 __rb_before_member() {
   (($3 == 0)) || __rb_become_writer
@@ -28,11 +26,13 @@ __rb_judge_substitution() {
   __rb_accepts "$3" "$__rb_status" || __rb_postpone "$2" "$__rb_status" "$1" || __rb_record early "$__rb_status" "$1"
 }
 
-# It takes the same arguments, and prints the offset for the expansion of writeGuard.
+# Usage: __rb_substitution LINE CONSEQUENCE RULE IS_HARMLESS. It prints the offset for the expansion of writeGuard.
 __rb_substitution() {
+  local __rb_goes_on=
+  (($4 == 0)) || ! __rb_is_writing || __rb_goes_on=1
   __rb_step_is[writer]=
   __rb_judge_substitution "$@" 2>/dev/null
-  if [[ -e \${__rb_step_is[stop]} ]]; then builtin echo ${stopWord}/0; else builtin echo 0; fi
+  if [[ -e \${__rb_step_is[stop]} && -z $__rb_goes_on ]]; then builtin echo ${stopWord}/0; else builtin echo 0; fi
 }
 
 # Nobody sees the exit code of a process substitution, so its own process judges that.

@@ -39,6 +39,7 @@ sudo() { "\${@:3}"; }
 ssh() { echo 'Authorized use only.' >&2; [[ $1 != -p ]] || shift 2; "\${@:2}"; }
 refuse() { act "$@" && return 1; }
 produce() { act "$@" && cat "$DATA/$2"; }
+consume() { local input; input=$(cksum); echo "$1 $input" >> "$CALLS"; }
 download() { produce "$@"; local code=$?; return $((code == 141 ? 23 : code)); }
 `;
 
@@ -48,12 +49,16 @@ export const data = {
   large: `Ready\n${'steady as it goes\n'.repeat(20_000)}`,
 };
 
-/** Returns the code, and for each command's number the failures that must stop it. */
+/**
+ * Returns the code, and for each command's number the failures that must stop it. `lastCalls` names the calls that still
+ * follow such a failure: another attempt of a loop, or the reader of a pipe.
+ */
 export function drawProgram(seed, isOldBash = false) {
   const random = createSeededRandom(seed);
   const pick = (choices) => choices[randomInteger(random, choices.length)];
   const onlyReads = pick([true, false]);
   const stops = new Map();
+  const lastCalls = new Map();
   const definitions = [];
   /** Bash 4.4 itself needs a semicolon after `((…))` and `[[ … ]]`. */
   const gap = isOldBash ? '; ' : '';
@@ -136,12 +141,36 @@ export function drawProgram(seed, isOldBash = false) {
       () => `\`${ask(discarded(place))}\``,
       () => `\${UNSET:-$(${ask(discarded(place))})}`,
     ])();
-  /** An error stops the step only if the loop would end because of it. */
+  /** Returns the command that was drawn last, and notes that a loop calls it a second time before the step stops. */
+  const twice = (text) => {
+    lastCalls.set(stops.size, `${stops.size}`);
+    return text;
+  };
+  /** The reader has already started, so it must get all that bash would give it. */
+  const feed = (place) => {
+    const source = produce(discarded(place));
+    const reader = `reader-of-${stops.size}`;
+    lastCalls.set(stops.size, reader);
+    const first = pick([source, `${source} | sort`, `echo "head $(${source} | tail -n 1)"`]);
+    const text = `${first}; echo middle; for once in 1; do cat "$DATA/small"; done`;
+    return pick([
+      () => `{ ${text}; } | consume ${reader}`,
+      () => `( ${text} ) | cat | consume ${reader}`,
+      () => `consume ${reader} < <(${text})`,
+      () => {
+        definitions.push(`task${definitions.length}() { ${text}; }`);
+        return `task${definitions.length - 1} | consume ${reader}`;
+      },
+    ])();
+  };
+  /** An error stops the step only if the loop ends with it. */
   const loop = (place) =>
     pick([
-      () => `for try in 1 2; do ${ask('handled')} && break; done`,
-      () => `for try in 1 2; do if ${ask('handled')}; then break; fi done`,
-      () => `for try in 1 2; do ${download('handled')} | grep -q Ready && break; done`,
+      () => `for try in 1 2; do ${twice(ask(within(place, 'tested')))} && break; done`,
+      () => `for try in 1 2; do if ${twice(ask(within(place, 'tested')))}; then break; fi done`,
+      () =>
+        `for try in 1 2; do ${twice(download(within(place, 'discarded')))} | grep -q Ready && break; done`,
+      () => `for try in 1 2; do ((try == 2)) && break; ${ask('handled')} && break; done`,
       () => `tries=0; until ((tries++)) || ${ask('handled')}; do :; done`,
       () => `while ${call('pidof', 'question', within(place, 'tested'))}; do :; done`,
       () => `while ${produce(within(place, 'discarded'))} | grep -q absent; do :; done`,
@@ -171,6 +200,9 @@ export function drawProgram(seed, isOldBash = false) {
       () => `for item in 1 2; do${body(above(place), depth)}done`,
       () => `${loop(place)}; ${act(place)}`,
       () => `${loop(place)}; ${act(place)}`,
+      () => `${feed(place)}; ${act(place)}`,
+      () => `${feed(place)}; ${act(place)}`,
+      () => `{ ${act(discarded(place))}; echo middle; ${act(discarded(place))}; } | wc -l`,
       () => `while read -r line; do ${act(above(place), '"$line"')}; done < "$DATA/small"`,
       () =>
         `${(onlyReads ? download : produce)(discarded(place))} | ${pick(['head', 'tail'])} -n 1`,
@@ -192,5 +224,5 @@ export function drawProgram(seed, isOldBash = false) {
     statement('plain', 1),
   );
   const code = [...definitions, ...statements, 'act end'].join('\n');
-  return { code, onlyReads, stops };
+  return { code, onlyReads, stops, lastCalls };
 }

@@ -49,6 +49,9 @@ const correct = [
     "f() { trap 'echo ret' RETURN; echo a; }; f; trap - RETURN; trap 'echo got' USR1; kill -USR1 $$; echo b",
   ],
   ['mutating', 'set -o pipefail; ls missing | cat || echo seen'],
+  ['mutating', 'n=$(expr 1 - 1); expr 2 % 2; echo $n'],
+  ['mutating', 'for i in 1 2; do cat f | grep -q x && break; echo x > f; done; echo end'],
+  ['mutating', 'echo a | { grep x || [ $? = 1 ]; } | cat; P=$(grep x /dev/null || [ $? = 1 ])'],
   ['mutating', 'echo a \\'],
   ['mutating', 'echo a # comment \\\necho b'],
   ['mutating', 'yes | head -1 & wait; echo x'],
@@ -169,6 +172,12 @@ const correct = [
 const failing = [
   ['mutating', 'f() { return 3; }; f | cat; echo LATER'],
   ['mutating', '{ false; } | cat; echo LATER'],
+  ['mutating', '{ false; echo a > f; echo LATER; } | cat'],
+  ['mutating', '{ false; true | true; /bin/sh -c "echo LATER ${PIPESTATUS[0]}"; } | cat'],
+  ['mutating', '{ sh -c "echo LATER $(cat missing | sort; echo a)"; } | cat'],
+  ['mutating', 'f() { false; sh -c "echo LATER"; }; g() { f; }; g | cat'],
+  ['mutating', 'f() { false; echo LATER; }; seq 2 | f'],
+  ['mutating', 'expr 1 = 2; echo LATER'],
   ['mutating', 'for i in 1; do exit 4; done | cat; echo LATER'],
   ['mutating', '/bin/echo LATER <<E > f\n$(ls missing)\nE\ncat f'],
   ['mutating', 'if /bin/echo LATER "$(ls missing)"; then :; fi; echo LATER'],
@@ -253,6 +262,22 @@ test.for(failing)('a %s step stops, and shows nothing of its checks: %j', async 
   const { outcome, out, err } = await runStep(risk, code);
   expect(outcome).toBe('fail');
   expect(out + err).not.toMatch(/LATER|__rb/);
+});
+
+test.for([
+  '{ echo head; grep x /dev/null; sed s/a/b/ <<<a; echo last; } | tee f; echo LATER',
+  '{ cat missing; echo last; } | tee f; test "${PIPESTATUS[0]}" = 0; echo LATER',
+  'f() { cat missing; echo inner; }; g() { f; echo last; }; g | tee f; echo LATER',
+])('a writer that changes nothing more finishes before its step stops: %j', async (code) => {
+  const out = (await runInBash(code)).replace('LATER\n', '');
+  expect(await runStep('mutating', code)).toMatchObject({ outcome: 'fail', out });
+});
+
+test('a change that stops at a no says how to accept it, unless there was an error', async () => {
+  const explain = async (code) => (await runStep('mutating', code)).reason;
+  expect(await explain('echo a | grep x | xargs -r touch')).toContain('{ COMMAND || [ $? = 1 ]; }');
+  expect(await explain('[ -f lock ] && rm lock')).toContain('`if`');
+  expect(await explain('rm missing; grep x /dev/null')).not.toContain('COMMAND');
 });
 
 test('a trap cleans up completely after a stop', async () => {

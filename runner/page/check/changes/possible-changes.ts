@@ -2,13 +2,10 @@
 import { type Command, parse, type SyntaxNode } from 'unbash';
 import type { Step } from '../../../model/runbook.ts';
 import { isChange } from '../../../model/step-class.ts';
+import { builtins } from '../../bash/harmless.ts';
 import { hideSubstitutions, listNodes, nameCommand } from '../../bash/tree.ts';
 import { onlyReads } from './only-reads.ts';
 import type { StepTrace } from './recognise.ts';
-
-/** These change only the shell itself. The empty name is that of an assignment. */
-const builtins =
-  /^(?:|cd|export|local|declare|readonly|set|exit|return|break|continue|sleep|read)$/;
 
 /** Returns all nodes of a shell step. One that cannot be parsed has none. */
 export function listStepNodes({ code }: Step): readonly SyntaxNode[] {

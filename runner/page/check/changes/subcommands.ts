@@ -1,9 +1,9 @@
 // Finds a subcommand whose name says that it destroys something, in a call of any program. No list of tools is complete,
 // so this doubts the mark `risk=read-only`. It does not class a step, because only the word is known.
+import { readers } from '../../bash/harmless.ts';
 import { type Call, innerOf } from '../shell/inner-commands.ts';
 import { optionsOf } from '../shell/known-options.ts';
 import { isRehearsal } from './change.ts';
-import { readers } from './only-reads.ts';
 import { isExempt, mayBeValue } from './verbs.ts';
 
 /** Matches `delete`, and also `delete-user` and `purge_queue`. The group is the verb. */
@@ -12,7 +12,7 @@ const destroying =
 
 /** Matches a subcommand that only looks. What follows it is a name, as in `kubectl auth can-i delete`. */
 const looking =
-  /^(?:(?:describe|get|list|show)(?:[-_][\w-]+)?|can-i|cat|diff|explain|grep|help|history|inspect|is-\w+|logs?|ls|plan|search|status|top|wait|who-can)$/;
+  /^(?:(?:describe|get|list|show)(?:[-_][\w-]+)?|can-i|cat|diff|explain|grep|help|history|inspect|is-\w+|logs?|ls|plan|read|search|status|top|wait|who-can)$/;
 
 /** These have no subcommands. Their operands are texts, patterns, files or hosts. */
 const withoutSubcommands: ReadonlySet<string> = new Set([
@@ -21,6 +21,7 @@ const withoutSubcommands: ReadonlySet<string> = new Set([
   ...['fgrep', 'file', 'find', 'getent', 'hash', 'help', 'host', 'journalctl', 'less', 'local'],
   ...['logger', 'lsof', 'man', 'mkdir', 'mktemp', 'pgrep', 'pidof', 'ping', 'read', 'rg', 'sed'],
   ...['set', 'sort', 'tee', 'touch', 'type', 'uniq', 'unset', 'whereis', 'yq', 'zcat', 'zgrep'],
+  ...['ausearch', 'stern'],
 ]);
 
 /** Returns the program and the verb, such as `velero delete`. */

@@ -7,7 +7,7 @@ export interface VerbTool {
   readonly destructive?: string;
   /** Arguments with which it changes nothing. */
   readonly unless?: string;
-  /** First operands below which it changes only its own settings, as in `gcloud config set`. */
+  /** First operands below which it changes at most its own settings, as in `gcloud config set`. */
   readonly localGroups?: string;
   /** The verb may be any operand, as in `gcloud compute instances delete`. */
   readonly isAnywhere?: true;
@@ -70,7 +70,7 @@ export const verbTools: readonly VerbTool[] = [
   {
     names: 'kubectl',
     mutating:
-      'apply|create|replace|patch|edit|scale|autoscale|drain|cordon|uncordon|taint|label|annotate|expose|run|set|rollout (?:restart|undo|pause|resume)|certificate (?:approve|deny)|adm (?:drain|cordon|uncordon|taint|policy|prune)|new-app|new-project|start-build',
+      'apply|create|replace|patch|edit|scale|autoscale|drain|cordon|uncordon|taint|label|annotate|expose|run|debug|set|rollout (?:restart|undo|pause|resume)|certificate (?:approve|deny)|adm (?:drain|cordon|uncordon|taint|policy(?! who-can| scc-\\S*review)|prune)|new-app|new-project|start-build',
     destructive: 'delete',
     unless: '--local|--list|view-last-applied',
   },
@@ -101,7 +101,12 @@ export const verbTools: readonly VerbTool[] = [
     mutating: `${handedOn}(?:apply|import|taint|untaint|force-unlock|state (?:rm|mv|push)|workspace delete)`,
     destructive: `${handedOn}destroy`,
   },
-  { names: 'pulumi', mutating: 'up|import|refresh', destructive: 'destroy' },
+  {
+    names: 'pulumi',
+    mutating: 'up|import|refresh',
+    destructive: 'destroy',
+    unless: '--preview-only',
+  },
   { names: 'nomad', mutating: '(?:job |alloc |node )?(?:run|stop|restart|revert|scale|drain)' },
   {
     names: 'git',
@@ -122,7 +127,7 @@ export const verbTools: readonly VerbTool[] = [
     names: 'gcloud|az|doctl|eksctl|openstack|hcloud',
     mutating: cloudVerbs,
     destructive: 'delete|purge',
-    localGroups: 'config|account',
+    localGroups: 'config|account|help',
     isAnywhere: true,
   },
   {

@@ -42,6 +42,9 @@ export const verbChange: Recogniser = (given) => {
 export function isExempt(given: Call): boolean {
   const call = withoutGroup(given);
   const tool = tools.find(({ names }) => names.test(call.name));
+  const last = call.args.at(-1);
+  // `aws` has no `--help`, and shows its manual for this last word.
+  if (call.name === 'aws' && last?.text === 'help' && !mayBeValue(last, call)) return true;
   return textsOf(call).some((text) => tool?.unless?.test(text));
 }
 

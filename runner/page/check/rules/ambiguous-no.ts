@@ -1,4 +1,4 @@
-// Finds changes that run if `kubectl exec` says no, which no exit code and no message tells from an expired login.
+// Finds changes that hang on a no which may be the error of a wrapper, such as an expired login of `kubectl exec`.
 import type { AndOr, CommandNode, CompoundList, If, Statement, SyntaxNode } from 'unbash';
 import { findExitSource } from '../../bash/exit-source.ts';
 import { findEnding, isNegated, listMembers } from '../../bash/tree.ts';
@@ -23,23 +23,39 @@ export function* ambiguousNo({ runbook, traces, lines }: CheckedPage): Iterable<
   const steps = new Set(listReadersSteps(runbook));
   for (const trace of traces.filter(({ step }) => steps.has(step))) {
     const { step, events } = trace;
-    if (!events.some((each) => each.kind === 'call' && isKubectl(each.call.name))) continue;
+    if (!events.some((each) => each.kind === 'call' && isDoubted(each.call.name))) continue;
     const nodes = listStepNodes(step);
     const starts = listChangeStarts(trace, nodes);
     const found = nodes
       .flatMap((node) => listBranches(node, step.code.length))
       .filter(({ pos, end }) => starts.some((start) => start >= pos && start < end))
       .flatMap(listCauses);
-    for (const { pos, end } of new Set(found)) {
-      yield {
-        code: 'check/ambiguous-no',
-        span: codeSpan(lines, step, { start: pos, end }),
-        message:
-          'Unexpected change that runs if `kubectl exec` fails, expected an answer that an expired login cannot give',
-        hint: "let it print the answer, as in `STATE=$(kubectl exec … -- sh -c '… && echo yes || echo no')`, and test that",
-      };
-    }
+    for (const [{ pos, end }, wrapper] of new Map(found))
+      yield { ...describeDoubt(wrapper), span: codeSpan(lines, step, { start: pos, end }) };
   }
+}
+
+/** Many ordinary pages ask behind `sudo` or `timeout`, so those only get a warning. */
+function describeDoubt(wrapper: string): Omit<Violation, 'span'> {
+  const hint = (call: string) =>
+    `let it print the answer, as in \`STATE=$(${call} sh -c '… && echo yes || echo no')\`, and test that`;
+  if (isKubectl(wrapper))
+    return {
+      code: 'check/ambiguous-no',
+      message:
+        'Unexpected change that runs if `kubectl exec` fails, expected an answer that an expired login cannot give',
+      hint: hint('kubectl exec … --'),
+    };
+  const isTimeout = wrapper === 'timeout';
+  return {
+    code: 'check/doubtful-no',
+    message: `Unexpected change that also runs if \`${wrapper}\` ${isTimeout ? 'gives up' : 'is refused'}, expected an answer of the command itself`,
+    hint: hint(isTimeout ? 'timeout 5' : wrapper),
+  };
+}
+
+function isDoubted(name: string): boolean {
+  return isKubectl(name) || /^(?:sudo|doas|timeout)$/.test(name);
 }
 
 function isKubectl(name: string): boolean {
@@ -92,16 +108,21 @@ function endsByLeaving(list: CompoundList): boolean {
   return takeLast(list).some((last) => leaves.test(findEnding(last)));
 }
 
-/** Returns the calls of `kubectl exec` whose failure may lead into the branch. */
-function listCauses({ condition, isTakenOnSuccess, isHandler }: Branch): readonly CommandNode[] {
-  return condition
+/** Returns the calls whose failure may lead into the branch, each with the wrapper that may have failed. */
+function listCauses(branch: Branch): readonly (readonly [CommandNode, string])[] {
+  return branch.condition
     .flatMap((code) => (code.type === 'AndOr' ? code.commands : [code]))
-    .filter((pipeline) => isNegated(pipeline) === isTakenOnSuccess)
+    .filter((pipeline) => isNegated(pipeline) === branch.isTakenOnSuccess)
     .flatMap((pipeline) => listMembers(pipeline).slice(-1))
-    .filter((command) => {
+    .flatMap((command) => {
       const { wrappers, answers } = findExitSource(command);
-      if (!wrappers.some(isKubectl)) return false;
-      // If the question has another code for its no, the runner stops at the 1 of kubectl.
-      return answers.length === 0 ? !isHandler : answers.includes(1);
+      const doubted = wrappers.filter(isDoubted).filter((wrapper) => {
+        // Behind `timeout`, a known question either stops the step, or takes silence for its no.
+        if (wrapper === 'timeout') return answers.length === 0;
+        // If the question has another code for its no, the runner stops at the 1 of the wrapper.
+        return answers.length === 0 ? !branch.isHandler : answers.includes(1);
+      });
+      const wrapper = doubted.find(isKubectl) ?? doubted[0];
+      return wrapper === undefined ? [] : [[command, wrapper] as const];
     });
 }

@@ -35,7 +35,7 @@ export function* unstoppableChange({ traces, lines }: CheckedPage): Iterable<Vio
 
 function findUnstoppable(trace: StepTrace): readonly Substitution[] {
   const { step } = trace;
-  if (step.language !== 'shell' || !isChange(step)) return [];
+  if (step.language !== 'shell' || step.isByHand || !isChange(step)) return [];
   const nodes = listStepNodes(step);
   const starts = listChangeStarts(trace, nodes);
   return nodes

@@ -7,7 +7,7 @@ import type { Traced } from '../shell/trace.ts';
 import { mayFail } from '../shell/unguarded.ts';
 
 /** Nobody misses what such a file had before. */
-const log = /(?:\.(?:log|out)|\blog|LOG\w*\}?)$/;
+export const logFile = /(?:\.(?:log|out)|\blog|LOG\w*\}?)$/;
 
 /** All commands of a pipeline start at once, so `tee` has emptied its file before the runner sees a failure. */
 export function* emptiedFile({ runbook, traces, lines }: CheckedPage): Iterable<Violation> {
@@ -38,7 +38,7 @@ function replacesFile(event: Traced): boolean {
   if (names.has('-a') || names.has('--append')) return false;
   return operands
     .map(({ text }) => text)
-    .some((path) => /^(?:start|system)$/.test(placeOf(path, event.folder)) && !log.test(path));
+    .some((path) => /^(?:start|system)$/.test(placeOf(path, event.folder)) && !logFile.test(path));
 }
 
 /** `cat <<END` only passes on text that the step spells out. */

@@ -1,4 +1,7 @@
+import { isChange } from '../../../model/step-class.ts';
+import { listStepNodes } from '../changes/possible-changes.ts';
 import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
+import { findBeyondErrexit, type Unseen } from '../shell/beyond-errexit.ts';
 import type { Traced } from '../shell/trace.ts';
 import { findUnguarded, readShellOptions, type ShellOptions } from '../shell/unguarded.ts';
 
@@ -8,6 +11,9 @@ const otherReaders = /^(?:eval|trap|watch)$/;
 const hints = {
   pipe: 'move the pipe out of the quotes, or begin the text with `set -o pipefail;` if bash reads it',
   sequence: 'join the commands with `&&`, or begin the text with `set -e;`',
+  chain:
+    '`set -e` ignores a failure before `&&`: write `;` in its place, or join all commands with `&&`',
+  substitution: 'assign it first, as in `VALUE=$(…) && command "$VALUE"`',
 };
 
 /** The runner sees only the exit code of a second shell, as behind `ssh` or `sh -c`, and that is its last command's. */
@@ -15,7 +21,10 @@ export function* hiddenFailure({ traces, lines }: CheckedPage): Iterable<Violati
   for (const { step, events } of traces) {
     for (const [index, event] of events.entries()) {
       if (event.kind !== 'script' || otherReaders.test(event.reader)) continue;
-      const [found] = findUnguarded(event.script.text, readOptions(events[index - 1]));
+      const { text } = event.script;
+      const found =
+        findUnguarded(text, readOptions(events[index - 1]))[0] ??
+        (isChange(step) ? findUnseen(text, traces) : undefined);
       if (found === undefined) continue;
       const [command] = found.command.split('\n');
       yield {
@@ -26,6 +35,16 @@ export function* hiddenFailure({ traces, lines }: CheckedPage): Iterable<Violati
       };
     }
   }
+}
+
+/** The page's own shell expands a substitution in double quotes, maybe in a function of another step, and is watched. */
+function findUnseen(text: string, traces: CheckedPage['traces']): Unseen | undefined {
+  const isOwn = (command: string) =>
+    traces
+      .filter(({ step }) => step.code.includes(command))
+      .flatMap(({ step }) => listStepNodes(step))
+      .some((node) => 'script' in node && node.text === command);
+  return findBeyondErrexit(text).find(({ command }) => !isOwn(command));
 }
 
 /** Returns the options with which the shell was called, as in `sh -ec`. Those of `ssh` are its own. */

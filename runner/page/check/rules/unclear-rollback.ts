@@ -1,6 +1,7 @@
 import { isBelow } from '../../../model/outline.ts';
 import { listSteps } from '../../../model/run-order.ts';
 import type { Heading, Step } from '../../../model/runbook.ts';
+import { resemblesRollback } from '../../parse/heading-roles.ts';
 import { mayChange } from '../changes/may-change.ts';
 import { type CheckedPage, lineSpan, type Violation } from '../rule.ts';
 
@@ -11,7 +12,9 @@ export function* unclearRollback({ runbook, lines }: CheckedPage): Iterable<Viol
     ({ remedy, isRollback, skipReason }) => !isRollback && (remedy ?? skipReason) === undefined,
   );
   let settled = 0;
-  for (const heading of runbook.headings ?? []) {
+  const headings = runbook.headings ?? [];
+  const all = [...headings, ...listBoldTitles(lines, headings)].toSorted((a, b) => a.line - b.line);
+  for (const heading of all) {
     const doubt = heading.line > settled ? describeDoubt(heading, main) : undefined;
     if (doubt === undefined) continue;
     // What the writer says of a section holds for the headings inside it.
@@ -20,9 +23,27 @@ export function* unclearRollback({ runbook, lines }: CheckedPage): Iterable<Viol
       code: 'check/unclear-rollback',
       span: lineSpan(lines, heading.line),
       message: `It is unclear whether a run should take the section \`${heading.title}\`: ${doubt}`,
-      hint: 'if it takes the other steps back, and should run only on request, call it `Rollback`; if it should run in its turn, write `<!-- runbook ignore check/unclear-rollback: the reason -->` above the heading',
+      hint: 'if it takes the other steps back, and should run only on request, give it the heading `## Rollback`; if it should run in its turn, reword its title, or write `<!-- runbook ignore check/unclear-rollback: the reason -->` above it',
     };
   }
+}
+
+/** Matches a line that is nothing but bold text, such as `**Rollback:**`. People use it like a heading. */
+const boldLine = /^(\*\*|__)([^*_]+?):?\1:?\s*$/;
+
+/** Returns the bold lines that resemble *Rollback*, each with the text up to the next title. */
+function listBoldTitles(lines: readonly string[], headings: readonly Heading[]): Heading[] {
+  const bold = lines.flatMap((text, index) => {
+    const title = boldLine.exec(text)?.[2];
+    return title === undefined ? [] : [{ title, line: index + 1 }];
+  });
+  const starts = [...bold, ...headings].map(({ line }) => line);
+  return bold
+    .filter(({ title }) => resemblesRollback(title))
+    .map(({ title, line }) => {
+      const next = Math.min(lines.length + 1, ...starts.filter((start) => start > line));
+      return { title, line, lastLine: next - 1, anchor: '', role: 'like-rollback' };
+    });
 }
 
 function describeDoubt(heading: Heading, main: readonly Step[]): string | undefined {

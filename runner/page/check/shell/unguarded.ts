@@ -44,7 +44,6 @@ function inList(statements: readonly Statement[], code: string, given: ShellOpti
     if (/^set\s/.test(text)) options = addOptions(options, readShellOptions(text));
     if (background) continue;
     found.push(...inside(command, code, options));
-    // `set -e` ignores a failure before `&&`, but then the writer has thought of it.
     if (!options.errexit && mayFail(command)) fallible = text;
   }
   return found;

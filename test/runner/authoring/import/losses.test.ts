@@ -1,5 +1,6 @@
 // An imported page does what the original did, or a note names the line that differs.
 import { expect, test } from 'vitest';
+import { convertInCollection } from '../../../../runner/authoring/import/convert.ts';
 import { readExpectedLine } from '../../../../runner/authoring/import/expected-line.ts';
 import { fromCram } from '../../../../runner/authoring/import/from-cram.ts';
 import { fromMarkdown } from '../../../../runner/authoring/import/from-markdown.ts';
@@ -82,4 +83,15 @@ test('an output of any length is imported', () => {
   const lines = '  x\n'.repeat(200_000);
   expect(fromCram(`  $ yes\n${lines}`, 'page').steps).toBe(1);
   expect(fromMarkdown(block('scrut', `$ yes\n${lines}`), 'page').steps).toBe(1);
+});
+
+test('a block that `check` would refuse becomes a step by hand, and the rest of its page runs', () => {
+  const codes = ['kubectl get pods', "ssh db1 'uptime; df -h'", 'kubectl delete pod a'];
+  const source = codes.map((code) => block('bash', code)).join('\n');
+  const { text, steps, notes } = convertInCollection('disk.md', Buffer.from(source));
+  expect(steps).toBe(3);
+  expect(text?.match(/by=hand.*\n.*/g)).toEqual([expect.stringContaining('uptime')]);
+  expect(notes).toContainEqual(
+    expect.objectContaining({ line: 5, message: expect.stringContaining('`&&`') }),
+  );
 });

@@ -21,6 +21,11 @@ az webapp config appsettings delete --name shop
 az webapp config set --name shop
 gcloud run services delete account --quiet
 gcloud compute instances stop list
+kubectl debug node/a --image busybox
+oc debug node/a
+kubectl -n shop cp app.conf web-0:/etc/app.conf
+oc adm policy add-role-to-user admin anna
+aws ec2 terminate-instances --instance-ids help
 sgdisk -d 1 /dev/example
 sgdisk -p -l table.bak /dev/example
 parted -s /dev/example rm 1 print
@@ -44,6 +49,14 @@ kubectl auth can-i delete pods
 kubectl -n purge logs delete-old-carts
 kubectl wait --for delete pod/a
 terraform plan -destroy
+kubectl cp web-0:/var/log/app.log app.log
+oc adm policy who-can delete pods
+aws ec2 terminate-instances help
+gcloud help compute instances delete
+pulumi destroy --preview-only
+ausearch -k delete
+stern purge
+vault policy read delete
 velero backup delete --help
 velero backup delete -h
 velero backup delete nightly --dry-run
@@ -73,6 +86,15 @@ test('a comment with a reason accepts a subcommand', () => {
   const comment = '<!-- runbook ignore check/read-only-destruction: it only prints a plan -->';
   const page = pageOf([comment, ['bash risk=read-only', 'shopctl purge cart']]);
   expect(codesOf(page, /read-only-|silence/)).toEqual([]);
+});
+
+test('a comment without a reason silences nothing', () => {
+  const comment = '<!-- runbook ignore check/read-only-destruction -->';
+  const page = pageOf([comment, ['bash risk=read-only', 'kubectl delete pod a']]);
+  expect(codesOf(page, /read-only-|silence/)).toEqual([
+    'check/needless-silence',
+    'check/read-only-destruction',
+  ]);
 });
 
 test.for([

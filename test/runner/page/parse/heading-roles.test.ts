@@ -22,6 +22,7 @@ function readPage(blocks: Parameters<typeof pageOf>[0]) {
 test.each([
   ...['Rolling back', 'Rollback instructions', 'Step 3: Rollback', 'How to roll back', 'Undo'],
   ...['Roll the release back', 'Reverting', 'Backout plan', 'If it fails: rollback', '🔙 Rollback'],
+  ...['Fallback', 'Downgrade', 'Restore the previous version', 'If something goes wrong'],
 ])(
   'a change below another is refused under `%s`, until the writer says that it is a step',
   (title) => {
@@ -42,6 +43,15 @@ test.each([
   ['is about something else', [deploy, '## Roll out the backend', goBack]],
 ])('such a section needs no word if it %s', (_, blocks) => {
   expect(readPage(blocks)).toEqual({ rollback: [], codes: [] });
+});
+
+test('a bold line is no heading, so a change below `**Rollback**` is refused too', () => {
+  expect(readPage([deploy, '**Rollback**', goBack]).codes).toEqual(['check/unclear-rollback']);
+  expect(readPage([deploy, inTurn, '**Rollback:**', goBack]).codes).toEqual([]);
+  expect(readPage([deploy, '**Rollback**', 'None.', '## Next', goBack]).codes).toEqual([]);
+  expect(readPage([deploy, '## Rollback', goBack, '**Revert the rest**', deploy]).codes).toEqual(
+    [],
+  );
 });
 
 test('a numbered Rollback is refused between other steps, and is one of them once the writer says so', () => {
