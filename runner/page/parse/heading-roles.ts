@@ -1,22 +1,11 @@
 // Says what a heading means for a run. Nothing else reads that from a heading's words.
 import { isBelow } from '../../model/outline.ts';
+import { resemblesRollback } from '../../model/rollback-title.ts';
 import type { Heading, HeadingRole, Section, Step } from '../../model/runbook.ts';
 import type { PageBlock } from './blocks.ts';
 
 /** Matches `Rollback`, `4. Roll back` and `Rollback: the old release`. Not `Roll back the release`, which is what some pages are for. */
 const rollbackTitle = /^(?:\d+[.)] )?roll[ -]?back(?: (?:procedure|plan|steps))?(?:$|:| \()/i;
-
-/** Matches `Rolling back`, `Step 3: Rollback`, `Roll it back`, `Revert the change`, `How to undo` and `Backout plan`. */
-const similarTitle =
-  /\b(?:roll(?:ing)?(?: \w+){0,3}[ -]?backs?|revert(?:ing)?|undo(?:ing)?|back(?:ing)?[ -]?out|go(?:ing)? back)\b/i;
-
-/** Matches `Fallback`, `Downgrade`, `Restore the previous version` and `If something goes wrong`. */
-const retreatTitle =
-  /\b(?:fall(?:ing)?[ -]?back|downgrad(?:e|ing)|(?:restor(?:e|ing)|return(?:ing)? to) the (?:previous|old|last|former|original)|if (?:\w+ ){1,3}(?:goes|went) wrong)\b/i;
-
-export function resemblesRollback(title: string): boolean {
-  return similarTitle.test(title) || retreatTitle.test(title);
-}
 
 /** The anchor decides, so that a translated heading can keep it. */
 export function isVerificationAnchor(anchor: string): boolean {

@@ -1,7 +1,7 @@
 import { isBelow } from '../../../model/outline.ts';
+import { resemblesRollback } from '../../../model/rollback-title.ts';
 import { listSteps } from '../../../model/run-order.ts';
 import type { Heading, Step } from '../../../model/runbook.ts';
-import { resemblesRollback } from '../../parse/heading-roles.ts';
 import { mayChange } from '../changes/may-change.ts';
 import { type CheckedPage, lineSpan, type Violation } from '../rule.ts';
 

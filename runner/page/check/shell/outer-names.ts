@@ -1,11 +1,11 @@
 // Finds the variables that a step needs and that nothing on its page sets in time, so that only the environment can supply them.
+import { parse } from 'unbash';
 import { allSteps, includeUndos } from '../../../model/outline.ts';
 import { isReservedVariable } from '../../../model/reserved-variables.ts';
 import type { Runbook, Step } from '../../../model/runbook.ts';
 import { namesSetBy } from '../../../model/step-variables.ts';
 import { listUnguardedNames } from '../../../model/used-names.ts';
-import { expands } from '../../bash/tree.ts';
-import { listStepNodes } from '../changes/possible-changes.ts';
+import { expands, listNodes } from '../../bash/tree.ts';
 import type { Offsets } from './trace.ts';
 
 /** The shell or the runner sets these. */
@@ -43,7 +43,7 @@ export function findOuterNames(page: Runbook): OuterNames {
     const unknown = listUnguardedNames(step).filter((name) => !isKnown(name));
     for (const name of unknown.filter(isPlainName)) {
       // Code that the step hands to another shell has no such place, and may find the variable there.
-      const use = listStepNodes(step).find((node) => expands(name, node));
+      const use = listNodes(parse(step.code)).find((node) => expands(name, node));
       if (use === undefined) continue;
       const at = { start: use.pos, end: use.end };
       // An earlier command of the step may be the one that loads it.
