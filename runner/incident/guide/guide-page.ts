@@ -11,33 +11,19 @@ import { environmentOf } from '../../project/runs/prepare-runs.ts';
 import { createColors } from '../../system/colors.ts';
 import { type Io, wantsColor } from '../../system/io.ts';
 import type { Terminal } from '../../system/terminal.ts';
-import {
-  acceptDifferences,
-  askAboutDifferences,
-  refuseOtherValues,
-} from '../live/accept-resume.ts';
+import { acceptDifferences, refuseOtherValues } from '../live/accept-resume.ts';
 import { openLibrary } from '../live/aftermath.ts';
 import type { GuideRequest } from '../live/guide-request.ts';
-import { describeCutOff } from '../live/journal/file.ts';
-import {
-  describeUndone,
-  type Found,
-  findJournal,
-  findJournalToUndo,
-  findLastRun,
-} from '../live/journal/find.ts';
 import { findJournalHome } from '../live/journal/home.ts';
 import { journalsOf } from '../live/journal/list.ts';
 import { passesIn, usualDuration } from '../live/journal/usual-duration.ts';
 import { type LiveRun, listOwnSteps } from '../live/live-run.ts';
 import { type Opening, tellOpening } from '../live/opening.ts';
-import type { Asking } from '../live/questions.ts';
-import { consent, placeName, refuseOtherTarget } from '../live/start.ts';
+import { consent, placeName } from '../live/start.ts';
 import { findStartingPoint } from '../live/starting-point.ts';
-import { takeOverIncident } from '../live/take-over.ts';
-import type { PageLibrary } from '../log/library.ts';
 import type { ScreenStyle } from '../screens/screens.ts';
 import { acceptEdits } from './accept-edits.ts';
+import { openEarlierRun } from './earlier-run.ts';
 import { finishGuide, tellAftermath } from './finish.ts';
 import { askForLostLists, planGuide } from './plan-guide.ts';
 import { Prose } from './prose.ts';
@@ -56,7 +42,7 @@ export async function guidePage(request: GuideRequest): Promise<number> {
   const asking = { terminal, look: look() };
   const place = placeName(request, target);
   const pages = openLibrary(runbook, library);
-  const found = await openEarlierRun(request, { place, pages }, asking);
+  const found = await openEarlierRun(request, { target, pages }, asking);
   const whole = await planGuide(request, { target, found, asking });
   const all = listOwnSteps(whole);
   if (found !== undefined) {
@@ -96,29 +82,6 @@ export async function guidePage(request: GuideRequest): Promise<number> {
   });
   const epilogue = findEpilogue(request, { report, live: led.live, prose }, look());
   return await finishGuide(request, { ...end, led, plan, report, epilogue });
-}
-
-/** Undefined if the run needs no earlier journal. */
-async function openEarlierRun(
-  request: GuideRequest,
-  { place, pages }: { readonly place: string; readonly pages: PageLibrary },
-  asking: Asking,
-): Promise<Found | undefined> {
-  const { runbook, options } = request;
-  const home = findJournalHome(request);
-  const isRollback = options.rollback === true;
-  const wanted = { named: options.journal, isRollback, place, pages, values: options.param ?? {} };
-  if (!options.resume && !options.undo) {
-    const last = isRollback ? findLastRun(runbook, wanted, home) : undefined;
-    if (last !== undefined) await askAboutDifferences(last.path, describeUndone(last), asking);
-    return undefined;
-  }
-  const named = takeOverIncident(request, pages, place) ?? wanted.named;
-  const find = options.undo ? findJournalToUndo : findJournal;
-  const found = find(runbook, { ...wanted, named }, home);
-  refuseOtherTarget(found, place);
-  if (found.isCutOff) await asking.terminal.print(`${describeCutOff(found.path)}\n`);
-  return found;
 }
 
 function openSession(

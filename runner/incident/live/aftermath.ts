@@ -14,12 +14,14 @@ import { encodeIncident } from '../log/link.ts';
 import { Replay } from '../log/replay.ts';
 import { shareIncident } from '../log/share.ts';
 import { writeGuideCommand } from './guide-command.ts';
+import type { HandOverKey } from './hand-over/key.ts';
 import { listChangesInEffect, listUndoneSteps, nameChange } from './journal/changes.ts';
 import type { StoredJournal } from './journal/file.ts';
 import { keptDays, type PrivateValues } from './journal/private-values.ts';
 import { restoreChanges } from './journal/restore-changes.ts';
 import { createRecall } from './journal/undo-values.ts';
 import type { LiveRequest } from './live-request.ts';
+import { findLockHost } from './lock-host.ts';
 import { hasEndedWell, readLeftRun } from './memory/read-journal.ts';
 import { stepsToUndo } from './rollback.ts';
 import { describeLackOfUndo } from './undo-notes.ts';
@@ -28,13 +30,15 @@ interface Remains {
   readonly privateValues: PrivateValues;
   /** What has kept this run from its last step. */
   readonly blocking: Leftover | undefined;
+  /** Present if the target has a copy of the journal, and its key may be shown. */
+  readonly key: HandOverKey | undefined;
 }
 
 /** Returns paragraphs of lines, with an empty line above each. A line that begins with spaces must not be wrapped. */
 export async function describeAftermath(
   request: LiveRequest,
   journal: StoredJournal,
-  { privateValues, blocking }: Remains,
+  { privateValues, blocking, key }: Remains,
 ): Promise<readonly string[]> {
   if (request.options.fixture) return [];
   const isWorthResuming = !blocking || listChangesInEffect(journal).length > 0;
@@ -43,6 +47,7 @@ export async function describeAftermath(
     ...describePrivateValues(journal, privateValues),
     ...(blocking ? [blocking.commands] : []),
     ...(isWorthResuming ? await describeContinuation(request, journal) : []),
+    ...(isWorthResuming && key ? describeHandOver(request, journal, key) : []),
     ...describeClosing(request, journal),
   ];
   return paragraphs.flatMap((lines) => ['', ...lines.map(safeLine)]);
@@ -52,6 +57,28 @@ const overtaken =
   'The changes before one that cannot be undone should stay: their undos expect the state before it.';
 
 type Paragraphs = readonly (readonly string[])[];
+
+function describeHandOver(
+  request: LiveRequest,
+  { start, path }: StoredJournal,
+  key: HandOverKey,
+): Paragraphs {
+  const { plan, env, options, io } = request;
+  const steps = options.undo
+    ? allSteps(plan.runbook).flatMap((step) => step.undo ?? [])
+    : plan.phases.flatMap((phase) => phase.steps);
+  const mode = options.undo ? '--undo' : '';
+  const isHere = findLockHost(plan.target, env, io.cwd).prefix.length === 0;
+  const where = isHere ? 'on this computer' : `wherever they reach \`${key.target}\``;
+  const send = `\`${key.target}\` has no host that all share, because it has neither \`shell\` nor \`lock\`. For another computer, send the file \`${path}\`.`;
+  return [
+    [
+      `To hand over, a colleague runs this in their checkout, ${where}. It opens the journal, so give it only to them:`,
+    ],
+    [writeGuideCommand(request, { file: start.file, mode, steps, key })],
+    ...(isHere ? [[send]] : []),
+  ];
+}
 
 function describeClosing(request: LiveRequest, journal: StoredJournal): Paragraphs {
   const { run, changes } = readLeftRun(journal, (file) => file);

@@ -3,6 +3,7 @@ import type { Step } from '../../model/runbook.ts';
 import { resolveTarget } from '../../project/config/targets.ts';
 import { listRefusedClasses } from '../../run/consent.ts';
 import { quoteWord } from '../log/command.ts';
+import { formatKey, type HandOverKey } from './hand-over/key.ts';
 import type { LiveRequest } from './live-request.ts';
 
 export interface GuideCall {
@@ -13,24 +14,26 @@ export interface GuideCall {
   readonly steps?: readonly Step[];
   /** It is named, because a later run would be the newest one. */
   readonly journal?: string;
+  /** It names the page, the target and the journal. */
+  readonly key?: HandOverKey;
 }
 
 /** Returns an indented line, which must not be wrapped. */
 export function writeGuideCommand(
   { plan, opened, options }: LiveRequest,
-  { file, mode, steps = [], journal }: GuideCall,
+  { file, mode, steps = [], journal, key }: GuideCall,
 ): string {
   const target = plan.target && resolveTarget(plan.target.name, opened.settings.config);
   const isLocalByChoice = !target && opened.settings.config.defaultTarget !== undefined;
   const refused = target ? listRefusedClasses(steps, target) : [];
   const words = [
-    `runbook guide ${quoteWord(file)}`,
-    ...(target ? [`--target ${quoteWord(target.name)}`] : []),
+    `runbook guide ${quoteWord(key ? formatKey(key) : file)}`,
+    ...(target && !key ? [`--target ${quoteWord(target.name)}`] : []),
     ...(isLocalByChoice ? ['--target local'] : []),
     mode,
     ...refused.map((name) => `--allow ${name}`),
     ...(options.config === undefined ? [] : [`--config ${quoteWord(options.config)}`]),
     ...(journal === undefined ? [] : [`--journal ${quoteWord(journal)}`]),
   ];
-  return `    ${words.join(' ')}`;
+  return `    ${words.filter(Boolean).join(' ')}`;
 }

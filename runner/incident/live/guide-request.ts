@@ -8,6 +8,7 @@ import type { PlanningOptions } from '../../project/runs/select-runs.ts';
 import type { Io } from '../../system/io.ts';
 import type { Terminal } from '../../system/terminal.ts';
 import type { SharedIncident } from '../log/entries.ts';
+import type { Fetched } from './hand-over/fetch.ts';
 
 export interface GuideCommandOptions extends PageOptions, PlanningOptions {
   readonly target?: string;
@@ -27,6 +28,8 @@ export interface GuideCommandOptions extends PageOptions, PlanningOptions {
   readonly fromLink?: readonly string[];
   /** The incident that a link has brought from a browser. */
   readonly incident?: SharedIncident;
+  /** The journal that the key of a hand-over has brought from the target. */
+  readonly fetched?: Fetched;
   readonly yesReadOnly?: boolean;
   /** Run on the page's fixture, for training. */
   readonly fixture?: boolean;

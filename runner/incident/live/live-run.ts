@@ -19,12 +19,14 @@ import { Announcer } from './announcer.ts';
 import { Approvals } from './approvals/approvals.ts';
 import { Briefer } from './briefer.ts';
 import { Clearance } from './clearance.ts';
+import type { HandOverKey } from './hand-over/key.ts';
+import { Relay } from './hand-over/relay.ts';
 import { listChangesInEffect } from './journal/changes.ts';
 import { JournalWriter } from './journal/file.ts';
 import type { Found } from './journal/find.ts';
 import { findJournalHome } from './journal/home.ts';
 import { newJournalPath } from './journal/list.ts';
-import { PrivateValues, removeExpiredValues } from './journal/private-values.ts';
+import { findPrivateFolder, PrivateValues, removeExpiredFiles } from './journal/private-values.ts';
 import { JournalRecorder } from './journal/recorder.ts';
 import { JournalReplay } from './journal/replay.ts';
 import { stepDigests } from './journal/step-digests.ts';
@@ -54,20 +56,25 @@ export class LiveRun {
   readonly #locks: RunLocks | undefined;
   readonly #privateValues: PrivateValues;
   readonly #memory: RunMemory;
+  readonly #relay: Relay | undefined;
 
   /** Throws a `UserError` if somebody else is running the page on the target. */
   static async begin(request: LiveRequest): Promise<LiveRun> {
-    const { plan, env, lead, io } = request;
+    const { plan, env, lead, found, io } = request;
     const masker = maskerOf(plan, env);
     const own = witnessOf(plan, io);
     const witness = lead === 'assistant' ? { ...own, who: `assistant of ${own.who}` } : own;
     // A page that only reads needs no lock.
     const locks =
       plan.target && mayChangeAnything(plan) ? new RunLocks(request, witness) : undefined;
-    removeExpiredValues(io.env);
+    const relay =
+      plan.target && new Relay(plan.target, { env, home: findJournalHome(request), io });
+    removeExpiredFiles(findPrivateFolder('undo', io.env));
     try {
       await locks?.acquire(plan.runbook.file);
-      const live = new LiveRun(request, openWriter(request, witness), locks, masker);
+      if (found) await relay?.refuseOutdated(found);
+      const live = new LiveRun(request, openWriter(request, witness), { locks, relay }, masker);
+      await relay?.begin(live.journal);
       if (mayChangeAnything(plan)) await live.#memory.recall(plan.runbook.file);
       return live;
     } catch (error) {
@@ -80,12 +87,13 @@ export class LiveRun {
   private constructor(
     request: LiveRequest,
     journal: JournalWriter,
-    locks: RunLocks | undefined,
+    { locks, relay }: { readonly locks: RunLocks | undefined; readonly relay: Relay | undefined },
     masker: Masker,
   ) {
     const { plan, lead, found, options, io } = request;
     this.#request = request;
     this.#locks = locks;
+    this.#relay = relay;
     this.#memory = new RunMemory(request, journal, locks);
     this.#privateValues = new PrivateValues(journal.start, io.env);
     if (found?.isUndone === false) learnSecrets(masker, this.#privateValues);
@@ -157,7 +165,7 @@ export class LiveRun {
         ? [`${describeRefusal(refused.step, plan, refused.step, lead !== 'assistant')}.`]
         : []),
       ...open.map(describeOpenRun),
-      ...this.#memory.takeNotes(),
+      ...this.#takeNotes(),
       ...(isLocalLock
         ? [
             `The page is locked on this computer only, because \`${target?.name}\` has neither \`shell\` nor \`lock\`.`,
@@ -171,20 +179,31 @@ export class LiveRun {
     const problems = this.#closeJournal(end);
     if (this.recorder.lacksTeardown)
       problems.push(`The journal \`${this.journal.path}\` had no room for the steps of Teardown.`);
+    const { lead, io } = this.#request;
+    // The key opens the journal, so no log may get it.
+    const isSeen = [io.stdin, io.stdout, io.stderr].every(({ isTerminal }) => isTerminal);
+    let key: HandOverKey | undefined;
     try {
       await this.#memory.end();
+      key = await this.#relay?.end(this.journal, isSeen && lead !== 'assistant' && !io.env['CI']);
     } finally {
       await Promise.all([this.#locks?.release(), this.approvals.withdraw()]);
     }
-    problems.push(...this.#memory.takeNotes().map((text) => this.variables.masker.mask(text)));
+    problems.push(...this.#takeNotes());
     const isKept = listChangesInEffect(this.journal).some(({ change }) => change?.saved);
     if (!isKept) this.#privateValues.remove();
     const aftermath = await describeAftermath(this.#request, this.journal, {
       privateValues: this.#privateValues,
       blocking: this.#memory.blocking,
+      key,
     });
     problems.push(...((await this.#announcer?.announceEnd()) ?? []));
     return [...aftermath, ...problems.flatMap((text) => ['', safeLine(text)])];
+  }
+
+  #takeNotes(): readonly string[] {
+    const notes = [...this.#memory.takeNotes(), ...(this.#relay?.takeNotes() ?? [])];
+    return notes.map((text) => this.variables.masker.mask(text));
   }
 
   /** Returns a sentence if the journal has no room for its end. The changes in effect matter all the more then. */
@@ -222,7 +241,8 @@ function openWriter(request: LiveRequest, witness: Witness): JournalWriter {
   const home = findJournalHome(request);
   if (found?.isUndone === false) {
     const writer = JournalWriter.reopen(found, home);
-    writer.write({ kind: 'resume', mode: options.undo ? 'undo' : 'steps', witness });
+    const despite = found.despite && [...found.despite];
+    writer.write({ kind: 'resume', mode: options.undo ? 'undo' : 'steps', witness, despite });
     return writer;
   }
   const { file, title } = plan.runbook;

@@ -8,6 +8,7 @@ import { openingLines, type ScreenStyle } from '../screens/screens.ts';
 import type { GuideRequest } from './guide-request.ts';
 import type { Found } from './journal/find.ts';
 import type { LiveRun } from './live-run.ts';
+import { listRecapLines } from './recap.ts';
 import type { StartingPoint } from './starting-point.ts';
 import { describeChanges } from './undo-notes.ts';
 import { wrapText } from './wrap-text.ts';
@@ -49,8 +50,11 @@ export async function tellOpening(
     .flatMap((text) => wrapText(safeLine(`! ${text}`), look.width))
     .map((line) => look.colors.yellow(line));
   const wrapped = notes.flatMap((note) => wrapText(note, look.width));
+  const recap = found?.isUndone === false ? listRecapLines(journal, live.replay.read()) : [];
+  const past =
+    recap.length > 0 ? [...recap.map((line) => live.variables.masker.mask(line)), ''] : [];
   await terminal.print(
-    `${[...openingLines(opening, look), '', ...wrapped, ...warnings, ''].join('\n')}\n`,
+    `${[...openingLines(opening, look), '', ...past, ...wrapped, ...warnings, ''].join('\n')}\n`,
   );
 }
 

@@ -57,6 +57,8 @@ const ofRunner = {
   byHand: flag,
   /** The elements of the loops around the step. */
   each: z.optional(values),
+  /** The entry has come from a colleague's journal on the target, so its place is compared, but never entered. */
+  isFetched: flag,
   /** A row has led to the step's section or page. */
   routed: flag,
   /** The step is a change. */
@@ -198,6 +200,8 @@ export const entrySchema = z.discriminatedUnion('kind', [
     kind: z.literal('resume'),
     mode: z.optional(z.enum(['steps', 'undo'])),
     witness: z.optional(witnessSchema),
+    /** The times at which others have gone on with the run. A person has chosen to do without what they did. */
+    despite: z.optional(z.array(time)),
   }),
   /** A runner that is killed writes none. After `completed`, no step is left to resume. */
   z.object({
@@ -219,8 +223,10 @@ export const entrySchema = z.discriminatedUnion('kind', [
   z.object({ ...common, kind: z.literal('name'), who: line }),
   /** A reader has named the second person of a step. */
   z.object({ ...common, kind: z.literal('approval'), step: line, who: line }),
-  /** `back` withdraws the last result. All that precedes `import` came from someone else. */
-  z.object({ ...common, kind: z.enum(['back', 'import']) }),
+  /** It withdraws the last result. */
+  z.object({ ...common, kind: z.literal('back') }),
+  /** All that precedes it came from someone else: with `isFetched` from the target, or else from a link or a file. */
+  z.object({ ...common, kind: z.literal('import'), isFetched: flag }),
 ]);
 
 /** The first line of a journal. */

@@ -57,10 +57,8 @@ function describeEvent(entry: Exclude<Entry, StepEntry>, outcome: string | undef
       const source = entry.source === 'parameter' ? ', as a parameter' : '';
       return `Set ${listValues({ [entry.name]: entry.value })}${source}`;
     }
-    case 'resume': {
-      const what = entry.mode === 'undo' ? 'Began to undo the changes' : 'Returned to the incident';
-      return entry.witness ? `${what}: ${nameWitness(entry.witness)}` : what;
-    }
+    case 'resume':
+      return describeResume(entry);
     case 'close': {
       if (entry.closedBy)
         return `${quoteCode(entry.closedBy)} has closed the run, and has left its changes as they are`;
@@ -76,8 +74,17 @@ function describeEvent(entry: Exclude<Entry, StepEntry>, outcome: string | undef
     case 'back':
       return 'Withdrew the last result';
     case 'import':
-      return 'Continued from a link or a file. The entries above came with it';
+      return entry.isFetched
+        ? 'Fetched the entries above from the target'
+        : 'Continued from a link or a file. The entries above came with it';
   }
+}
+
+function describeResume({ mode, witness, despite }: EntryOf<'resume'>): string {
+  const what = mode === 'undo' ? 'Began to undo the changes' : 'Returned to the incident';
+  const times = despite?.map(quoteCode).join(', ');
+  const lack = times ? `. Went on without what others have done at ${times}` : '';
+  return `${witness ? `${what}: ${nameWitness(witness)}` : what}${lack}`;
 }
 
 function describeClose({ how, step, early }: EntryOf<'close'>): string {

@@ -35,6 +35,7 @@ export interface Programs {
 const environmentOf = (folder: string, user: string) => ({
   ...cliEnvironment,
   RUNBOOK_LOCKS: join(folder, '.runbook/locks'),
+  XDG_STATE_HOME: join(cliEnvironment['XDG_STATE_HOME'] ?? '', user),
   USER: user,
   NO_COLOR: '1',
   TERM: 'dumb',

@@ -20,7 +20,7 @@ export function letFail(folder: string, moves: readonly Move[]): void {
 }
 
 /** A person at a program's terminal. */
-class Person {
+export class Person {
   readonly program: Program;
   #seen = 0;
   /** What the program has printed since the last key. */

@@ -8,6 +8,8 @@ import {
   type GuidedIncident,
 } from '../../../incident/guide/incident-page.ts';
 import type { GuideCommandOptions } from '../../../incident/live/guide-request.ts';
+import { fetchHandOver } from '../../../incident/live/hand-over/fetch.ts';
+import { parseKey } from '../../../incident/live/hand-over/key.ts';
 import { LeftAtStart } from '../../../incident/live/questions.ts';
 import { refuseEmptyRollback } from '../../../incident/live/rollback.ts';
 import { readLinkedIncident } from '../../../incident/live/take-over.ts';
@@ -34,14 +36,31 @@ import { exitCodes } from '../../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../../system/io.ts';
 import { closeCommand } from './close.ts';
 
-/** `wanted`: a file, the name of an alert, or its link. Undefined: the alert of `--alert`. */
+/** `wanted`: a file, the name of an alert, its link, or the key of a hand-over. Undefined: the alert of `--alert`. */
 export async function guideCommand(
   wanted: string | undefined,
   given: GuideCommandOptions,
   io: Io,
 ): Promise<number> {
   if (given.close !== undefined) return await closeCommand(given.close, wanted, given, io);
-  refuseWithoutTerminal(wanted, given, io);
+  const key = wanted === undefined || isFile(wanted, io.cwd) ? undefined : parseKey(wanted);
+  refuseWithoutTerminal(wanted, { ...given, ...(key && { resume: true }) }, io);
+  if (key === undefined) return await guideFromPage(wanted, given, io);
+  const fetched = await fetchHandOver(key, given.config, io);
+  const rollback = given.rollback ?? fetched.copy.start.rollback === true;
+  const { target = key.target } = given;
+  return await guideFromPage(
+    fetched.path,
+    { ...given, target, resume: !given.undo, rollback: rollback && !given.undo, fetched },
+    io,
+  );
+}
+
+async function guideFromPage(
+  wanted: string | undefined,
+  given: GuideCommandOptions,
+  io: Io,
+): Promise<number> {
   const carried = await readIncidentLink(wanted, given);
   refuseContradictions({ ...given, ...carried });
   const guided = await placeLinkedIncident(carried.incident, given, io);

@@ -13,7 +13,7 @@ export function addGuide(program: Command, io: Io, onExit: OnExit): void {
     )
     .argument(
       '[page]',
-      'a runbook, the name or link of an alert, or the link of an incident in a browser (default: the alert of `--alert`)',
+      'a runbook, the name or link of an alert, the key of a hand-over, or the link of an incident in a browser (default: the alert of `--alert`)',
     );
   addConsent(addValues(command))
     .option(
@@ -52,6 +52,7 @@ export function addGuide(program: Command, io: Io, onExit: OnExit): void {
         ['runbook guide --alert payload.json', 'the same, with the values of its labels'],
         ['runbook guide disk-full.md --target prod', 'on a target from the config'],
         ['runbook guide disk-full.md --resume', 'after an interruption'],
+        ['runbook guide prod.KEY', 'take over from a colleague'],
         ["runbook guide 'https://docs.example/disk-full/#incident=…'", 'go on from a browser'],
         ['runbook guide disk-full.md --undo', 'undo the changes of the last run'],
         ['runbook guide disk-full.md --rollback --resume', 'take its section Rollback'],

@@ -6,16 +6,14 @@ import { HostTrouble, UserError } from '../../../errors.ts';
 import { safeLine } from '../../../results/report/safe-lines.ts';
 import { randomWord } from '../../../system/random-word.ts';
 import { endShell, type LockHost, startScript } from '../lock-host.ts';
+import { nameSealed, seal, unseal } from '../seal.ts';
 import {
   type ApprovalAnswer,
   type ApprovalRequest,
   answerSchema,
   formatRequestId,
-  nameFile,
   type RequestId,
   requestSchema,
-  seal,
-  unseal,
 } from './request.ts';
 
 /** Later, the situation may be another one. */
@@ -41,7 +39,7 @@ export async function postRequest(
   const { id } = mailbox;
   const { shell, mark, answer } = start(mailbox, [
     'trap \'rm -f -- "$request"\' EXIT; trap exit HUP TERM PIPE',
-    `printf '%s\\n' ${seal(id, request)} >"$request" && echo "$mark posted" || exit`,
+    `printf '%s\\n' ${seal(id.code, request)} >"$request" && echo "$mark posted" || exit`,
     // A line of input says that an answer counts. The end of the input withdraws the request.
     'until read -r -t 0.3; do',
     `  (( $? > 128 && SECONDS < ${60 * validMinutes} )) || exit`,
@@ -57,7 +55,7 @@ export async function postRequest(
   if (shell.stdout)
     createInterface({ input: shell.stdout }).on('line', (line) => {
       const [, sealed = ''] = line.split(`${mark} answer `);
-      const { data } = answerSchema.safeParse(unseal(id, sealed));
+      const { data } = answerSchema.safeParse(unseal(id.code, sealed));
       if (data === undefined || data.who === request.first || isTaken) return;
       isTaken = true;
       shell.stdin?.end('\n');
@@ -76,7 +74,7 @@ export async function readRequest(mailbox: Mailbox): Promise<ApprovalRequest> {
     'read -r line <"$request" && echo "$mark request $line"',
   ]);
   if (said === 'gone') throw describeGone(mailbox.id);
-  const request = requestSchema.safeParse(unseal(mailbox.id, said.replace(/^request /, '')));
+  const request = requestSchema.safeParse(unseal(mailbox.id.code, said.replace(/^request /, '')));
   if (request.success) return request.data;
   throw describeTrouble('Cannot read the request', mailbox, said);
 }
@@ -87,7 +85,7 @@ export async function answerRequest(mailbox: Mailbox, answer: ApprovalAnswer): P
     'own=$request.$$',
     'trap \'rm -f -- "$own"\' EXIT; trap exit HUP TERM PIPE',
     '[[ -f $request && $(tail -n 1 "$request") != taken ]] || { echo "$mark gone"; exit; }',
-    `printf '%s\\n' ${seal(mailbox.id, answer)} >"$own" || exit`,
+    `printf '%s\\n' ${seal(mailbox.id.code, answer)} >"$own" || exit`,
     'while (( SECONDS < 20 )); do',
     '  state=$(tail -n 1 "$request" 2>/dev/null) || { echo "$mark gone"; exit; }',
     '  [[ $state == taken ]] && { echo "$mark taken"; exit; }',
@@ -101,7 +99,10 @@ export async function answerRequest(mailbox: Mailbox, answer: ApprovalAnswer): P
 
 function start({ id, host, signal }: Mailbox, lines: readonly string[]) {
   const mark = randomWord();
-  const prelude = [`mark=${mark} request=$folder/${nameFile(id)}`, 'umask 022; set -o noclobber'];
+  const prelude = [
+    `mark=${mark} request=$folder/runbook-approval.${nameSealed(id.code)}`,
+    'umask 022; set -o noclobber',
+  ];
   return { ...startScript(host, [...prelude, ...lines], mark, signal), mark };
 }
 

@@ -1,6 +1,6 @@
 // A request for approval, and its answer. Both lie where other accounts can read them, so they are encrypted with a code
 // that only those learn who are asked to approve.
-import { createCipheriv, createDecipheriv, createHash, randomBytes } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import * as z from 'zod';
 import { UserError } from '../../../errors.ts';
 
@@ -72,39 +72,4 @@ export function parseRequestId(text: string): RequestId {
     `Unexpected request \`${text}\`, expected one such as \`production.3f9c0a71d2b84e56\``,
     'copy the whole command that the waiting run shows',
   );
-}
-
-/** Returns a name that does not give the code away. */
-export function nameFile({ code }: RequestId): string {
-  return `runbook-approval.${derive('name', code).toString('hex', 0, 8)}`;
-}
-
-const nonceBytes = 12;
-const tagBytes = 16;
-
-/** Returns one line of base64. */
-export function seal({ code }: RequestId, value: object): string {
-  const nonce = randomBytes(nonceBytes);
-  const cipher = createCipheriv('aes-256-gcm', derive('key', code), nonce);
-  const body = Buffer.concat([cipher.update(JSON.stringify(value)), cipher.final()]);
-  return Buffer.concat([nonce, cipher.getAuthTag(), body]).toString('base64');
-}
-
-/** Returns undefined for a line that was not sealed with this code, or is not whole. */
-export function unseal({ code }: RequestId, line: string): unknown {
-  const bytes = Buffer.from(line, 'base64');
-  try {
-    const nonce = bytes.subarray(0, nonceBytes);
-    const options = { authTagLength: tagBytes };
-    const decipher = createDecipheriv('aes-256-gcm', derive('key', code), nonce, options);
-    decipher.setAuthTag(bytes.subarray(nonceBytes, nonceBytes + tagBytes));
-    const body = decipher.update(bytes.subarray(nonceBytes + tagBytes));
-    return JSON.parse(Buffer.concat([body, decipher.final()]).toString());
-  } catch {
-    return undefined;
-  }
-}
-
-function derive(purpose: string, code: string): Buffer {
-  return createHash('sha256').update(`${purpose} ${code}`).digest();
 }

@@ -30,6 +30,8 @@ export interface Found extends StoredJournal {
   readonly firstFolder?: string | undefined;
   /** For an undo or a rollback: what has happened since the run, each as a phrase. */
   readonly since?: readonly string[];
+  /** The times at which others have gone on with the run, if a person has chosen to do without what they did. */
+  readonly despite?: readonly string[] | undefined;
 }
 
 export interface Wanted {
@@ -64,7 +66,7 @@ export function findJournal(runbook: Runbook, wanted: Wanted, home: JournalHome)
       'add `--rollback` to resume it',
     );
   const isUndone = isRollback && !isOfRollback;
-  if (progress.isComplete && !isUndone) {
+  if (progress.isComplete && !progress.hasStoppedEarly && !isUndone) {
     throw new UserError(
       `The journal \`${path}\` is complete, so there is nothing to resume`,
       `\`runbook journal ${path}\` prints it`,
@@ -243,7 +245,7 @@ export function refuseIfWritten(journal: StoredJournal): void {
   const { path } = journal;
   const { witness } = readProgress(journal);
   // A server for assistants lives longer than its runs.
-  if (journal.entries.at(-1)?.kind === 'close') return;
+  if (journal.entries.findLast(({ kind }) => kind !== 'import')?.kind === 'close') return;
   if (witness.host !== hostname() || witness.pid === process.pid) return;
   const writer = readProcess(witness.pid);
   if (writer === undefined || writer.state === 'Z') return;

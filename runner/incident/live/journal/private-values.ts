@@ -33,7 +33,7 @@ export class PrivateValues {
   constructor({ at, witness }: Start, env: Io['env']) {
     const run = JSON.stringify([at, witness.host, witness.pid]);
     const name = createHash('sha256').update(run).digest('hex').slice(0, 16);
-    this.path = join(findFolder(env), `${name}.jsonl`);
+    this.path = join(findPrivateFolder('undo', env), `${name}.jsonl`);
   }
 
   /** Returns the id of the value, which is on the disk by then. */
@@ -70,11 +70,12 @@ export class PrivateValues {
   }
 }
 
-/** Removes the files of all runs that have expired. */
-export function removeExpiredValues(env: Io['env']): void {
-  const folder = findFolder(env);
+/** Removes those private files that have expired, and whose names begin like this. */
+export function removeExpiredFiles(folder: string, prefix = ''): void {
   try {
-    const paths = readdirSync(folder).map((name) => join(folder, name));
+    const paths = readdirSync(folder)
+      .filter((name) => name.startsWith(prefix))
+      .map((name) => join(folder, name));
     for (const path of paths.filter(hasExpired)) rmSync(path, { force: true });
   } catch (error) {
     // An account without such a folder, or without access to it, has saved nothing there.
@@ -83,10 +84,10 @@ export function removeExpiredValues(env: Io['env']): void {
 }
 
 /** The XDG specification says to ignore a relative path. */
-function findFolder(env: Io['env']): string {
+export function findPrivateFolder(kind: 'undo' | 'hand-over', env: Io['env']): string {
   const given = env['XDG_STATE_HOME'] ?? '';
   const state = isAbsolute(given) ? given : join(env['HOME'] || homedir(), '.local', 'state');
-  return join(state, 'runbook', 'undo');
+  return join(state, 'runbook', kind);
 }
 
 function hasExpired(path: string): boolean {

@@ -13,6 +13,8 @@ export interface JournalProgress {
   readonly inFlight: string | undefined;
   /** No step is left. */
   readonly isComplete: boolean;
+  /** Its steps have ended because the page had no answer, so a person may still have work to do. */
+  readonly hasStoppedEarly: boolean;
 }
 
 export function readProgress(journal: Journal): JournalProgress {
@@ -21,10 +23,14 @@ export function readProgress(journal: Journal): JournalProgress {
   const statuses = [...readStepStatuses(journal)];
   const done = statuses.filter(([, { outcome, isLeft }]) => outcome === 'pass' || isLeft);
   const open = statuses.findLast(([, { outcome, isLeft }]) => outcome === 'unknown' && !isLeft);
+  const end = entries
+    .filter((entry) => entry.kind === 'close')
+    .findLast(({ how }) => how === 'completed');
   return {
     witness: witnesses.at(-1) ?? start.witness,
     done: new Set(done.map(([name]) => name)),
     inFlight: open?.[0],
-    isComplete: entries.some((entry) => entry.kind === 'close' && entry.how === 'completed'),
+    isComplete: end !== undefined,
+    hasStoppedEarly: end?.early !== undefined,
   };
 }

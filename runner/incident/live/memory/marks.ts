@@ -3,12 +3,9 @@
 // process writes files of its own, so nobody needs a right to another account's. Any account can forge one, so what they
 // say is checked, and their owner is read with them.
 import * as z from 'zod/mini';
-import { HostTrouble } from '../../../errors.ts';
-import { safeLine } from '../../../results/report/safe-lines.ts';
-import { quoteForBash } from '../../../shell/quote.ts';
-import { randomWord } from '../../../system/random-word.ts';
 import { splitJournal } from '../../log/journal.ts';
-import { endShell, type LockHost, startScript } from '../lock-host.ts';
+import { askLastingFolder, writeWholeFile } from '../lasting-folder.ts';
+import type { LockHost } from '../lock-host.ts';
 import { digestName } from '../page-lock.ts';
 import { closureSchema, leftRunSchema } from './left-changes.ts';
 
@@ -27,13 +24,18 @@ const markSchema = z.discriminatedUnion('kind', [
     titles: z.record(z.string(), z.string()),
   }),
   z.object({ ...common, ...closureSchema.shape, kind: z.literal('closure') }),
+  /** A process has gone on with the run. `at` is the time of its first entry in the journal. */
+  z.object({
+    ...common,
+    ...z.pick(leftRunSchema, { run: true, who: true, host: true, at: true }).shape,
+    kind: z.literal('sitting'),
+    isOver: z.boolean(),
+  }),
 ]);
 
 export type Mark = z.infer<typeof markSchema>;
 export type OwnedMark = Mark & { readonly owner: string };
 
-/** A disk that hangs must not hold up the change that would mend it. */
-const limitMs = 15_000;
 /** It has room for some thousand changes. */
 const longestMark = 1_000_000;
 
@@ -73,15 +75,7 @@ export class Marks {
       /[^ -~]/g,
       (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
     );
-    await this.#ask('write', [
-      `umask 022; set -o noclobber; draft=$lasting/.runbook-draft.${randomWord()}`,
-      'trap \'rm -f -- "$draft"\' EXIT',
-      `printf '%s\\n' ${quoteForBash(line)} >"$draft" || exit`,
-      'sync -- "$draft" 2>/dev/null',
-      `mv -f -- "$draft" "$stem".${name} || exit`,
-      'sync -- "$lasting" 2>/dev/null',
-      'echo "$word done "',
-    ]);
+    await this.#ask('write', [...writeWholeFile(`"$stem".${name}`, line), 'echo "$word done "']);
   }
 
   /** Removes the marks whose names begin like this, as far as this account may. */
@@ -89,21 +83,9 @@ export class Marks {
     await this.#ask('remove', [`rm -f -- "$stem".${prefix}* 2>/dev/null`, 'echo "$word done "']);
   }
 
-  async #ask(verb: string, lines: readonly string[]): Promise<string> {
-    const word = randomWord();
-    const prelude = [
-      `word=${word}; LC_ALL=C`,
-      // Unlike `/dev/shm`, it outlives a logout and a reboot.
-      `lasting=${quoteForBash(this.#host.env['RUNBOOK_LOCKS'] || '/var/tmp')}`,
-      `stem=$lasting/runbook-mark.${digestName(this.#target)}`,
-    ];
-    // It takes no signal of the run's, because an interrupted run has the most to say.
-    const signal = AbortSignal.timeout(limitMs);
-    const { shell, answer } = startScript(this.#host, [...prelude, ...lines], word, signal);
-    const said = await answer;
-    await endShell(shell);
-    if (said.startsWith('done ')) return said.slice('done '.length);
-    const why = signal.aborted ? `no answer within ${limitMs / 1000}s` : safeLine(said);
-    throw new HostTrouble(`Cannot ${verb} the marks on \`${this.#target}\``, new Error(why));
+  #ask(verb: string, lines: readonly string[]): Promise<string> {
+    const stem = `stem=$lasting/runbook-mark.${digestName(this.#target)}`;
+    const trouble = `Cannot ${verb} the marks on \`${this.#target}\``;
+    return askLastingFolder(this.#host, [stem, ...lines], trouble);
   }
 }

@@ -14,7 +14,7 @@ import type { StepTurn } from '../../../run/step-controller.ts';
 import type { StepVisit } from '../../../run/visit.ts';
 import { writeSelection } from '../../../shell/kube-contexts.ts';
 import type { Journal } from '../../log/journal.ts';
-import { listStepEntries } from '../journal/step-entries.ts';
+import { listStepEntries, type StepEntry } from '../journal/step-entries.ts';
 import { hasRun } from '../journal/step-history.ts';
 import type { Variables } from '../variables.ts';
 import { PlaceReader, type Whereabouts } from './read-place.ts';
@@ -48,6 +48,8 @@ export class Places {
   readonly #left = new Map<number, Values>();
   /** Where the run is meant to be, as of its last step. */
   #home: Place | undefined;
+  /** A colleague's journal has named it. Whoever has written that must not choose where this shell acts. */
+  #isHomeFetched: boolean;
   /** The settings of `#home` that the shell could not be given. */
   #astray: readonly string[] = [];
   #shell: object | undefined;
@@ -59,6 +61,8 @@ export class Places {
     this.#of = of;
     this.#reader = new PlaceReader(of.variables);
     this.#home = of.earlier && findLastPlace(of.earlier);
+    this.#isHomeFetched =
+      of.earlier !== undefined && findLastPlaced(of.earlier)?.isFetched === true;
   }
 
   /** Sends the shell to where the step belongs. It does that only once, so that a person can choose another place. */
@@ -77,7 +81,7 @@ export class Places {
     if (recorded === undefined) return { place: this.#seen.place, warnings: this.#warnUnknown() };
     // The journal cannot know these, and a person has to set them.
     const kept = change.lost ?? [];
-    if (this.#detour === undefined) {
+    if (this.#detour === undefined && !entry?.isFetched) {
       const from = this.#seen.variables;
       await this.#goTo(turn, recorded, { kept, left: this.#left.get(change.at) });
       this.#detour = { at: change.at, from, to: this.#seen.variables };
@@ -98,6 +102,7 @@ export class Places {
     if (classOf(turn.step) === 'read-only') return undefined;
     // A person has seen both places, and has chosen this one.
     if (turn.undoes === undefined) this.#astray = [];
+    this.#isHomeFetched &&= turn.undoes !== undefined;
     return place;
   }
 
@@ -152,7 +157,7 @@ export class Places {
     if (earlier === undefined || home === undefined) return;
     const { scoped } = turn.walk.program;
     const kept = placeVariables.filter((name) => variables.has(name) || scoped.has(name));
-    await this.#goTo(turn, home, { kept, left: undefined });
+    if (!this.#isHomeFetched) await this.#goTo(turn, home, { kept, left: undefined });
     const missed = listMissed(home, this.#seen.place);
     this.#astray = missed.filter((name) => !kept.includes(name));
     for (const name of Object.keys(home))
@@ -220,8 +225,11 @@ const notedBefore =
   'The change has no end, so its place is the one in which it began. Make sure that it did not switch to another.';
 
 function findLastPlace(journal: Journal): Place | undefined {
-  return listStepEntries(journal).findLast(({ place, undoes }) => place && undoes === undefined)
-    ?.place;
+  return findLastPlaced(journal)?.place;
+}
+
+function findLastPlaced(journal: Journal): StepEntry | undefined {
+  return listStepEntries(journal).findLast(({ place, undoes }) => place && undoes === undefined);
 }
 
 /** A change that had no context of Kubernetes has reached no cluster through one, so today's does not matter. */

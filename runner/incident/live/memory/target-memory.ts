@@ -54,7 +54,7 @@ export class TargetMemory {
   async readMarks(): Promise<readonly OwnedMark[]> {
     const [marks = [], history] = await Promise.all([this.#shared?.marks.read(), this.#history()]);
     return marks.filter((mark) => {
-      if (mark.kind === 'closure') return true;
+      if (mark.kind !== 'left') return true;
       if (history !== undefined && mark.history !== undefined) return history === mark.history;
       return Object.entries(mark.titles).some(([page, title]) => this.#titles[page] === title);
     });
