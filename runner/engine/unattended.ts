@@ -1,6 +1,7 @@
 // Meets the obstacles of a step in a run that nobody leads. Starting the run is its consent, the caller's gate gets the
 // confirmations that the policy wants, and a colleague can be asked. Any other obstacle leaves the step to a person.
 import { isHostTrouble } from '../errors.ts';
+import { describeRefused } from '../incident/live/approvals/refusals.ts';
 import type { Assessment } from '../incident/live/clearance.ts';
 import { describeObstacle } from '../incident/live/describe-obstacle.ts';
 import type { LiveRun } from '../incident/live/live-run.ts';
@@ -41,7 +42,8 @@ export async function admitUnattended(
     if (!isHostTrouble(error)) throw error;
     return masker.mask(`Step \`${step.id}\` needs a second person. ${error.message}`);
   }
-  const { obstacles } = await clearance.assess(turn, true);
+  const { obstacles, refusal } = await clearance.assess(turn, true);
+  if (refusal) return `Step \`${step.id}\` has not run. ${describeRefused(refusal)}`;
   return obstacles.length === 0 ? undefined : `No second person has approved step \`${step.id}\``;
 }
 
@@ -59,10 +61,10 @@ async function awaitSecondPerson(assessment: Assessment, live: LiveRun, io: Io):
   const answered = new AbortController();
   const signal = AbortSignal.any([io.signal, answered.signal]);
   const typing = mayType ? readUntilAlone(live, signal, io) : untilAborted(signal);
-  const approver = await Promise.race([request.approval, typing]);
+  const verdict = await Promise.race([request.verdict, typing]);
   answered.abort();
   await typing;
-  if (approver !== undefined) await say(`Approved by ${approver.who}.`);
+  if (verdict && 'who' in verdict) await say(`Approved by ${verdict.who}.`);
 }
 
 /** The end of the input leaves the colleague time. */

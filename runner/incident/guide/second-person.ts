@@ -1,6 +1,7 @@
 // Waits in a guided run until a colleague has approved a step, or the operator has decided otherwise.
 import { isHostTrouble } from '../../errors.ts';
 import { safeLine } from '../../results/report/safe-lines.ts';
+import type { Verdict } from '../live/approvals/approvals.ts';
 import type { Assessment } from '../live/clearance.ts';
 import { wrapText } from '../live/wrap-text.ts';
 import type { SessionOptions } from './session-options.ts';
@@ -13,19 +14,29 @@ export async function awaitSecondPerson(
   const { led, terminal, signal } = options;
   const { approvals, variables } = led.live;
   if (!offer.obstacles.some(({ kind }) => kind === 'second-person')) return 'granted';
-  const approver = await askAndWait(offer, options).catch(async (error: unknown) => {
+  const verdict = await askAndWait(offer, options).catch(async (error: unknown) => {
     if (!isHostTrouble(error)) throw error;
     await say(options, `${variables.masker.mask(error.message)}.`);
     return undefined;
   });
-  if (approver !== undefined) {
-    await say(options, `Approved by ${approver}.`);
+  if (verdict && 'who' in verdict) {
+    await say(options, `Approved by ${verdict.who}.`);
     return 'granted';
   }
   await approvals.cancelRequest();
+  if (verdict) {
+    const { who, reason } = verdict.refusal;
+    await say(
+      options,
+      `Refused by ${who}: ${reason}`,
+      'The step has not run. With these values, it now needs the approval of a colleague who sees this refusal.',
+      '',
+    );
+    return 'again';
+  }
   if (signal.aborted) return 'quit';
   if (!approvals.mayGoAlone) {
-    await say(options, 'Nobody has approved the step, and the policy lets nobody go on alone.');
+    await say(options, `Nobody has approved the step, and ${approvals.whyNotAlone}.`);
     return 'again';
   }
   await say(options, 'Nobody has approved the step. You may go on alone, if you say why.');
@@ -38,7 +49,10 @@ export async function awaitSecondPerson(
   }
 }
 
-async function askAndWait(offer: Assessment, options: SessionOptions): Promise<string | undefined> {
+async function askAndWait(
+  offer: Assessment,
+  options: SessionOptions,
+): Promise<Verdict | undefined> {
   const { led, terminal, signal } = options;
   const request = await led.request(offer);
   void request.chatProblem.then(async (problem) => {
@@ -54,7 +68,7 @@ async function askAndWait(offer: Assessment, options: SessionOptions): Promise<s
   return await terminal.duringWork(
     async () => {
       await say(options, ...lines, 'Waiting. Ctrl-C stops that.');
-      return (await Promise.race([request.approval, left]))?.who;
+      return await Promise.race([request.verdict, left]);
     },
     () => stop.abort(),
   );

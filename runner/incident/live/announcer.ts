@@ -21,8 +21,8 @@ export class Announcer {
   /** Resolves to the reason why the start was not posted, if there is one. */
   #start: Promise<string | undefined> | undefined;
 
-  /** The same for each message about a step without its second person. */
-  readonly #alone: Promise<string | undefined>[] = [];
+  /** For each message about a second person, a sentence if the chat has not got it. */
+  readonly #ofPeople: Promise<readonly string[]>[] = [];
 
   constructor(chat: ChatConfig, request: LiveRequest, journal: Journal) {
     this.#chat = chat;
@@ -54,17 +54,30 @@ export class Announcer {
       this.#describeRun('goes on without a second person in', style),
       `The step is ${style.quote(id)}. ${style.prose(safeLine(`Reason: ${reason}`).slice(0, 500))}`,
     ]);
-    this.#alone.push(post);
+    this.#watch(post, 'that a second person was lacking');
+  }
+
+  /** `reason` is masked. */
+  announceRefusal({ id }: Step, who: string, reason: string): void {
+    const post = this.#post((style) => [
+      this.#describeRun('was refused a step of', style),
+      `${style.prose(safeLine(who))} has refused ${style.quote(id)}. ${style.prose(safeLine(`Reason: ${reason}`).slice(0, 500))}`,
+    ]);
+    this.#watch(post, 'of the refusal');
+  }
+
+  #watch(post: Promise<string | undefined>, what: string): void {
+    this.#ofPeople.push(
+      post.then((reason) =>
+        reason === undefined ? [] : [`The chat was not told ${what}: ${reason}`],
+      ),
+    );
   }
 
   /** Resolves to one sentence for each message that the chat has not got. A run without a change posts nothing. */
   async announceEnd(): Promise<readonly string[]> {
-    const ofAlone = (await Promise.all(this.#alone)).flatMap((reason) =>
-      reason === undefined
-        ? []
-        : `The chat was not told that a second person was lacking: ${reason}`,
-    );
-    if (this.#start === undefined) return ofAlone;
+    const ofPeople = (await Promise.all(this.#ofPeople)).flat();
+    if (this.#start === undefined) return ofPeople;
     const ofStart = await this.#start;
     const changes = listChangesInEffect(this.#journal).toReversed().map(nameChange);
     const rest = changes.length > changesMax ? [`and ${changes.length - changesMax} more`] : [];
@@ -77,7 +90,7 @@ export class Announcer {
     const others = Object.entries({ start: ofStart, end: ofEnd }).flatMap(([what, reason]) =>
       reason === undefined ? [] : `The chat was not told of the ${what} of this run: ${reason}`,
     );
-    return [...ofAlone, ...others];
+    return [...ofPeople, ...others];
   }
 
   #describeRun(verb: string, { bold, prose, quote }: Style): string {

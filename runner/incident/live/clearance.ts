@@ -15,6 +15,7 @@ import {
   type Ruling,
 } from '../log/obstacles.ts';
 import type { Approvals, OpenRequest } from './approvals/approvals.ts';
+import { describeRefused, type Refusal, type Refusals } from './approvals/refusals.ts';
 import type { ApprovalAnswer } from './approvals/request.ts';
 import type { Brief, Briefer } from './briefer.ts';
 import { describeObstacle } from './describe-obstacle.ts';
@@ -22,6 +23,7 @@ import type { JournalWriter } from './journal/file.ts';
 import type { JournalReplay } from './journal/replay.ts';
 import type { LiveRequest } from './live-request.ts';
 import { createForm } from './question-form.ts';
+import { listRecapLines } from './recap.ts';
 import type { Variables } from './variables.ts';
 
 export interface Assessment {
@@ -30,6 +32,8 @@ export interface Assessment {
   readonly obstacles: readonly Obstacle[];
   /** The policy refuses the step, or one that the run may need after it. */
   readonly isRefused: boolean;
+  /** A person has answered the last request with this. */
+  readonly refusal?: Refusal;
 }
 
 interface Parts {
@@ -38,6 +42,7 @@ interface Parts {
   readonly variables: Variables;
   readonly briefer: Briefer;
   readonly approvals: Approvals;
+  readonly refusals: Refusals;
   /** Throws a `UserError` if a colleague has the step's page. */
   readonly findLeftover: (turn: ReachedStep) => Promise<Leftover | undefined>;
 }
@@ -53,21 +58,31 @@ export class Clearance {
 
   /** `probes`: asks the shell, instead of trusting what it said after the last step. */
   async assess(turn: ReachedStep, probes: boolean): Promise<Assessment> {
-    const { briefer, approvals } = this.#parts;
-    const brief = await briefer.brief(turn, probes);
+    const brief = await this.#parts.briefer.brief(turn, probes);
     const ruling = await this.#consultPolicy(turn);
-    const facts = await this.#gather(turn, brief, ruling);
-    await approvals.bindTo(JSON.stringify([brief.state, facts.places, facts.leftover?.reason]));
-    const assess = (): Assessment => ({
+    return await this.#weigh(turn, brief, await this.#gather(turn, brief, ruling));
+  }
+
+  /** Adds what people have said to the facts. */
+  async #weigh(turn: ReachedStep, brief: Brief, facts: Circumstances): Promise<Assessment> {
+    const { approvals, refusals } = this.#parts;
+    const state = JSON.stringify([brief.state, facts.places, facts.leftover?.reason]);
+    const subject = refusals.identify(turn, brief);
+    const standing = await refusals.list(turn, subject, facts.ruling.needsSecondPerson);
+    await approvals.bindTo({ state, subject, refusals: standing });
+    const assess = (...problems: readonly string[]): Assessment => ({
       turn,
-      brief,
+      brief: {
+        ...brief,
+        warnings: [...brief.warnings, ...standing.map(describeRefused), ...problems],
+      },
       obstacles: this.#listObstacles(turn, { ...facts, granted: approvals.granted }),
-      isRefused: ruling.refusal !== undefined,
+      isRefused: facts.ruling.refusal !== undefined,
     });
     const answer = await approvals.takeAnswer();
+    if (answer && 'refusal' in answer) return { ...assess(), refusal: answer.refusal };
     const problem = answer && (await this.#takeAnswer(assess(), answer));
-    if (problem === undefined) return assess();
-    return { ...assess(), brief: { ...brief, warnings: [...brief.warnings, problem] } };
+    return problem === undefined ? assess() : assess(problem);
   }
 
   /** A person goes on despite the cautions that they were shown. `who` names them, unless they lead the run. */
@@ -81,13 +96,14 @@ export class Clearance {
 
   /** Asks a person at another terminal for the consent, or for the second person once that is given. */
   async request({ turn, brief, obstacles }: Assessment): Promise<OpenRequest> {
-    const { approvals, variables } = this.#parts;
+    const { approvals, variables, journal, replay } = this.#parts;
     if (approvals.open !== undefined) return approvals.open;
     const form = isQuestion(turn.step)
       ? await createForm(turn, this.#request.plan, variables)
       : undefined;
     const cautions = obstacles.filter(isCaution).flatMap(describeObstacle);
-    return await approvals.ask(turn, brief, { choices: form?.choices, cautions });
+    const recap = listRecapLines(journal, replay.read()).map((line) => variables.masker.mask(line));
+    return await approvals.ask(turn, brief, { choices: form?.choices, cautions, recap });
   }
 
   /** Resolves to the reason why the answer to a question is none, if that is so. */

@@ -17,6 +17,7 @@ import type { EntryOf, Start, Witness } from '../log/entries.ts';
 import { describeAftermath, openLibrary } from './aftermath.ts';
 import { Announcer } from './announcer.ts';
 import { Approvals } from './approvals/approvals.ts';
+import { Refusals } from './approvals/refusals.ts';
 import { Briefer } from './briefer.ts';
 import { Clearance } from './clearance.ts';
 import type { HandOverKey } from './hand-over/key.ts';
@@ -64,14 +65,13 @@ export class LiveRun {
     const masker = maskerOf(plan, env);
     const own = witnessOf(plan, io);
     const witness = lead === 'assistant' ? { ...own, who: `assistant of ${own.who}` } : own;
-    // A page that only reads needs no lock.
-    const locks =
-      plan.target && mayChangeAnything(plan) ? new RunLocks(request, witness) : undefined;
+    const locks = plan.target && new RunLocks(request, witness);
     const relay =
       plan.target && new Relay(plan.target, { env, home: findJournalHome(request), io });
     removeExpiredFiles(findPrivateFolder('undo', io.env));
     try {
-      await locks?.acquire(plan.runbook.file);
+      // A page that only reads needs no lock.
+      if (mayChangeAnything(plan)) await locks?.acquire(plan.runbook.file);
       if (found) await relay?.refuseOutdated(found);
       const live = new LiveRun(request, openWriter(request, witness), { locks, relay }, masker);
       await relay?.begin(live.journal);
@@ -114,7 +114,13 @@ export class LiveRun {
       isUndoing: found?.isUndone === true || options.undo === true,
       home: findJournalHome(request),
     });
-    this.approvals = new Approvals(request, { variables, journal, announcer: this.#announcer });
+    const refusals = new Refusals(journal, this.#memory);
+    this.approvals = new Approvals(request, {
+      variables,
+      journal,
+      refusals,
+      announcer: this.#announcer,
+    });
     this.recorder = new JournalRecorder({
       journal,
       variables,
@@ -137,6 +143,7 @@ export class LiveRun {
       replay: this.replay,
       briefer: this.briefer,
       approvals: this.approvals,
+      refusals,
       findLeftover: (visit) => this.#findLeftover(visit),
     });
   }
@@ -158,7 +165,9 @@ export class LiveRun {
     const { target, runbook } = plan;
     const refused = target && !options.undo && findRefusedStep(plan);
     const isLocalLock =
-      this.#locks !== undefined && findLockHost(target, {}, io.cwd).prefix.length === 0;
+      this.#locks !== undefined &&
+      mayChangeAnything(plan) &&
+      findLockHost(target, {}, io.cwd).prefix.length === 0;
     const open = options.undo || options.rollback ? [] : this.#memory.listOpenRuns(runbook.file);
     return [
       ...(refused
@@ -176,6 +185,7 @@ export class LiveRun {
 
   /** Ends the journal and gives up the lock. Resolves to lines about the changes in effect, and about what can be done now. */
   async end(end: LiveEnd): Promise<readonly string[]> {
+    await this.approvals.withdraw();
     const problems = this.#closeJournal(end);
     if (this.recorder.lacksTeardown)
       problems.push(`The journal \`${this.journal.path}\` had no room for the steps of Teardown.`);
@@ -187,7 +197,7 @@ export class LiveRun {
       await this.#memory.end();
       key = await this.#relay?.end(this.journal, isSeen && lead !== 'assistant' && !io.env['CI']);
     } finally {
-      await Promise.all([this.#locks?.release(), this.approvals.withdraw()]);
+      await this.#locks?.release();
     }
     problems.push(...this.#takeNotes());
     const isKept = listChangesInEffect(this.journal).some(({ change }) => change?.saved);

@@ -48,6 +48,8 @@ function describeEntry(
   switch (entry.kind) {
     case 'note':
       return [`Note of ${who}: ${entry.text}`];
+    case 'refusal':
+      return [`${entry.who} refused \`${entry.step}\`: ${entry.reason}`];
     case 'value':
       return entry.source === 'operator' ? [`${who} set ${entry.name}=${entry.value}`] : [];
     case 'result':

@@ -76,6 +76,8 @@ const approvalSchema = z.object({
   alone: z.optional(line),
   /** What a person has overridden, other than a hold: another place, or the change of an earlier run. */
   despite: z.optional(z.array(z.string())),
+  /** The times of the refusals that the approvers have seen. */
+  lifts: z.optional(z.array(time)),
 });
 
 /** A doubt is the reason why the reader was asked about a paste. */
@@ -223,6 +225,8 @@ export const entrySchema = z.discriminatedUnion('kind', [
   z.object({ ...common, kind: z.literal('name'), who: line }),
   /** A reader has named the second person of a step. */
   z.object({ ...common, kind: z.literal('approval'), step: line, who: line }),
+  /** A person who was asked to approve the step has said no. `subject` is a short hash of the step and its values. */
+  z.object({ ...placed, kind: z.literal('refusal'), who: line, reason: line, subject: line }),
   /** It withdraws the last result. */
   z.object({ ...common, kind: z.literal('back') }),
   /** All that precedes it came from someone else: with `isFetched` from the target, or else from a link or a file. */

@@ -126,6 +126,7 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
       case 'note':
       case 'name':
       case 'approval':
+      case 'refusal':
         return;
       default:
         entry satisfies never;
@@ -341,7 +342,7 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
 
 /** It says something about people, and changes nothing about the steps. */
 function isRemark({ kind }: Entry): boolean {
-  return kind === 'note' || kind === 'name' || kind === 'approval';
+  return ['note', 'name', 'approval', 'refusal'].includes(kind);
 }
 
 function isOfRunner(entry: Entry): entry is LoggedVisit['entry'] & { readonly source: 'runner' } {

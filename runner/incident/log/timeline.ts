@@ -71,6 +71,8 @@ function describeEvent(entry: Exclude<Entry, StepEntry>, outcome: string | undef
       return `The reader is ${quoteCode(entry.who)}`;
     case 'approval':
       return `${quoteCode(entry.step)} was approved by ${quoteCode(entry.who)}, says the reader`;
+    case 'refusal':
+      return `${quoteCode(entry.who)} has refused ${quoteCode(entry.step)}: ${quoteCode(maskForms(entry.reason))}`;
     case 'back':
       return 'Withdrew the last result';
     case 'import':
@@ -121,9 +123,10 @@ function describeWhere({ place = {} }: EntryOf<'copy'>): string {
   return Object.keys(place).length > 0 ? ` with ${listValues(place)}` : '';
 }
 
-function describeApproval({ by, alone, despite = [] }: Approval = { by: [] }): string {
+function describeApproval({ by, alone, despite = [], lifts }: Approval = { by: [] }): string {
   return [
     by.length > 0 ? `. Approved by ${by.map(quoteCode).join(' and ')}` : '',
+    lifts ? ', who saw the refusal' : '',
     alone === undefined ? '' : `. Without a second person: ${quoteCode(alone)}`,
     ...despite.map((text) => `. Went on despite this: ${quoteCode(text)}`),
   ].join('');

@@ -1,5 +1,6 @@
 // What an assistant is told about a step and what follows it, in text and as data.
 
+import { describeRefused } from '../../incident/live/approvals/refusals.ts';
 import type { StepReport } from '../../model/report.ts';
 import { describeOmission } from '../../results/report/reservations.ts';
 import { randomWord } from '../../system/random-word.ts';
@@ -14,6 +15,16 @@ export function describeAnswer(given: StepAnswer, { target }: PageSession): Tool
         `${given.reason}. A person has to do this without you.`,
         { state: 'refused', reason: given.reason },
       ];
+    case 'declined': {
+      const { who } = given.refusal;
+      const reason = describeRefused(given.refusal);
+      const hint =
+        'Tell your user. Do not ask again unless they have a new reason; skip the step, or end the run.';
+      return [
+        `${reason}\nNothing has run. ${hint}`,
+        { state: 'refused', reason, refused_by: who, hint },
+      ];
+    }
     case 'skipped': {
       const { reason, ahead } = given;
       const text = `The page skips this step: ${reason}\nNothing has run. ${describeNext(ahead)}`;
@@ -47,9 +58,13 @@ function describeRequest(
     task === undefined ? `This step may change \`${target}\`.` : describeTask(task, choices);
   const held = `This step is held, and only a person can override that. ${cautions.join('. ')}.`;
   const why = cautions.length > 0 ? `${held} ${what}` : what;
+  const approver =
+    first === undefined ? 'any person, such as your user' : `a second person, other than ${first}`;
+  const then = given.isFirstOfTwo ? ['After that, a second person has to approve it too.'] : [];
   return [
     [
       `${why} ${person} has to run \`${command}\` at a terminal; then call \`run_step\` again. This call has run nothing.`,
+      ...then,
       ...warnings,
       ...advice,
     ].join('\n'),
@@ -57,6 +72,9 @@ function describeRequest(
       state: 'needs-approval',
       reason: why,
       command,
+      approver,
+      ...(first !== undefined && { approved_by: first }),
+      ...(given.isFirstOfTwo && { needs_second_person: true }),
       warnings,
       ...(cautions.length > 0 && { held_by: cautions }),
       ...(advice.length > 0 && { hint: advice.join('\n') }),

@@ -3,6 +3,7 @@
 import type { Engine } from '../../engine/engine.ts';
 import { type LedEnd, LedRun } from '../../engine/led-run.ts';
 import { UserError } from '../../errors.ts';
+import type { Refusal } from '../../incident/live/approvals/refusals.ts';
 import type { Assessment } from '../../incident/live/clearance.ts';
 import { describeObstacle } from '../../incident/live/describe-obstacle.ts';
 import type { EarlyEnd } from '../../incident/live/journal/recorder.ts';
@@ -43,12 +44,16 @@ export type StepAnswer =
   /** Nothing ran, because the assistant has to know this first. */
   | { readonly kind: 'new-shell'; readonly news: string }
   | { readonly kind: 'refused'; readonly reason: string }
+  /** A person has answered the request with no. */
+  | { readonly kind: 'declined'; readonly refusal: Refusal }
   /** A person has to run the command first. */
   | {
       readonly kind: 'needs-approval';
       readonly command: string;
       /** The person who has approved already, if the step needs a second one. */
       readonly first: string | undefined;
+      /** Another person will have to approve after this one. */
+      readonly isFirstOfTwo: boolean;
       readonly warnings: readonly string[];
       /** What that person would have to override. */
       readonly cautions: readonly string[];
@@ -126,6 +131,16 @@ export class PageSession {
     });
   }
 
+  async note(text: string): Promise<void> {
+    if ((await this.led.next()) === undefined)
+      throw new UserError(
+        'The page is done, and its journal is closed',
+        'add notes before the last step',
+      );
+    const { recorder, briefer } = this.led.live;
+    recorder.note(text, briefer.currentStep);
+  }
+
   async undo(reason: string): Promise<Ahead> {
     const { led } = this;
     return await this.#alone(async () => {
@@ -164,7 +179,8 @@ export class PageSession {
 
   /** An assistant removes no obstacle. It can only ask for a person. */
   async #describeObstacles(offer: Assessment): Promise<StepAnswer> {
-    const { turn, brief, obstacles } = offer;
+    const { turn, brief, obstacles, refusal } = offer;
+    if (refusal) return { kind: 'declined', refusal };
     const final = obstacles.find(({ kind }) => kind === 'refusal' || kind === 'value');
     if (final) return { kind: 'refused', reason: describeObstacle(final).join('. ') };
     const { step, masker } = turn;
@@ -173,6 +189,7 @@ export class PageSession {
       kind: 'needs-approval',
       command,
       first,
+      isFirstOfTwo: first === undefined && obstacles.some(({ kind }) => kind === 'second-person'),
       warnings: brief.warnings,
       cautions: obstacles.filter(isCaution).flatMap(describeObstacle),
       advice: obstacles.flatMap((each) => (each.kind === 'leftover' ? each.commands : [])),

@@ -158,6 +158,29 @@ function addEnding(server: McpServer, { sessions }: ToolParts): void {
       }),
   );
   server.registerTool(
+    'add_note',
+    {
+      title: 'Add a note',
+      description:
+        'Write a note into the journal of a run. Whoever approves a later step or takes the run over sees it.',
+      inputSchema: z.object({
+        run,
+        text: z
+          .string()
+          .trim()
+          .min(1)
+          .max(4096)
+          .describe('What you have found, or what a colleague has to know.'),
+      }),
+      annotations: { destructiveHint: false },
+    },
+    (given) =>
+      answer(async () => {
+        await sessions.get(given.run).note(given.text);
+        return ['Noted.', { state: 'noted' }];
+      }),
+  );
+  server.registerTool(
     'end_run',
     {
       title: 'End a run',

@@ -43,17 +43,23 @@ export async function approveCommand(
   const waiting = safeLine(request.isAssistant ? `The ${request.who}` : request.who);
   const { page, title, step, target, code } = request;
   // Next to the question, where a long step cannot push them off the screen.
-  const notes = briefingLines({ values: {}, above: request.above, warnings: request.warnings });
+  const notes = briefingLines({
+    values: {},
+    above: request.above,
+    warnings: [...(request.warning ? [request.warning] : []), ...request.warnings],
+  });
   const { choices } = request;
   await io.stderr.write(
     [
+      ...(request.recap.length === 0 ? [] : [...request.recap.map(safeLine), '']),
       `${waiting} ${describeWish(request)} on \`${safeLine(target)}\`:`,
       '',
       `  ${safeLine(title)}  ${safeLine(page)}  step ${safeLine(step)}`,
       ...briefingLines({ ...request, above: [], warnings: [] }),
       '',
-      ...safeLines(code).map((line) => `    ${line}`),
+      ...indent(code),
       '',
+      ...listUndoLines(request),
       ...notes,
       ...(notes.length === 0 ? [] : ['']),
       '',
@@ -61,8 +67,19 @@ export async function approveCommand(
   );
   const answer = await readDecision(request, io);
   if (answer === undefined) {
-    await io.stderr.write(choices ? 'Not answered.\n' : 'Not approved.\n');
+    await io.stderr.write(`Not ${choices ? 'answered' : 'approved'}. The request stays open.\n`);
     return exitCodes.interrupted;
+  }
+  if (answer === 'no') {
+    await io.stderr.write('Your reason, for the operator, the journal and the chat: ');
+    // A person who leaves at this prompt has said no all the same.
+    const reason = (await io.stdin.readLine(io.signal))?.trim() || 'no reason given';
+    await answerRequest(
+      { ...mailbox, signal: new AbortController().signal },
+      { refusedBy: who, reason },
+    );
+    await io.stderr.write('Refused. The step does not run.\n');
+    return exitCodes.fail;
   }
   await answerRequest(mailbox, { who, ...answer });
   await io.stderr.write(
@@ -71,26 +88,38 @@ export async function approveCommand(
   return exitCodes.pass;
 }
 
-/** Resolves to undefined if the person does not approve. */
+function indent(code: string): readonly string[] {
+  return safeLines(code).map((line) => `    ${line}`);
+}
+
+function listUndoLines({ undo }: ApprovalRequest): readonly string[] {
+  if (undo?.code !== undefined) return ['  Its undo:', '', ...indent(undo.code), ''];
+  return undo?.lack === undefined ? [] : [`  ${safeLine(undo.lack)}`, ''];
+}
+
+/** Resolves to undefined if the person neither approves nor refuses. */
 async function readDecision(
   { cautions, choices, target, byHand }: ApprovalRequest,
   io: Io,
-): Promise<Omit<ApprovalAnswer, 'who'> | undefined> {
+): Promise<Omit<ApprovalAnswer, 'who'> | 'no' | undefined> {
+  let typed: string | undefined;
   const isTyped = async (word: string, when: string): Promise<boolean> => {
-    await io.stderr.write(`Type \`${safeLine(word)}\` ${when}: `);
-    return (await io.stdin.readLine(io.signal))?.trim() === word;
+    await io.stderr.write(`To refuse, type \`no\`.\nType \`${safeLine(word)}\` ${when}: `);
+    typed = (await io.stdin.readLine(io.signal))?.trim();
+    return typed === word;
   };
+  const decline = () => (/^no?$/i.test(typed ?? '') ? 'no' : undefined);
   if (cautions.length > 0) {
     const lines = cautions.map((text) => `! ${safeLine(text)}.\n`);
     await io.stderr.write(`Do not run this yet:\n${lines.join('')}\n`);
-    if (!(await isTyped('anyway', 'to override what holds it'))) return undefined;
+    if (!(await isTyped('anyway', 'to override what holds it'))) return decline();
   }
   if (choices) {
     const filled = await readAnswer(choices, io);
     return filled && { overridden: cautions, filled };
   }
   const isGiven = await isTyped(target, byHand ? 'when it is done' : 'to let it run once');
-  return isGiven ? { overridden: cautions } : undefined;
+  return isGiven ? { overridden: cautions } : decline();
 }
 
 function describeWish({ choices, byHand, class: stepClass }: ApprovalRequest): string {

@@ -7,7 +7,7 @@ export function addApprove(program: Command, io: Io, onExit: OnExit): void {
   program
     .command('approve')
     .description(
-      'review a step that a colleague or an assistant wants to run, and allow it to run once',
+      'review a step that a colleague or an assistant wants to run, and allow it to run once or refuse it',
     )
     .argument('<request>', 'ID of the request, as the waiting run shows it')
     .option(...configOption)

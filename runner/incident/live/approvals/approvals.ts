@@ -1,8 +1,10 @@
 // What people say about the next step of a live run. It counts once, and only for the state that they were shown.
 import { readApprovalRules } from '../../../model/policy.ts';
 import type { Reply } from '../../../model/question.ts';
-import { describeClass } from '../../../model/step-class.ts';
+import type { Step } from '../../../model/runbook.ts';
+import { describeClass, isChange } from '../../../model/step-class.ts';
 import { localTarget } from '../../../project/config/targets.ts';
+import { needsSecondPerson } from '../../../run/consent.ts';
 import type { StepVisit } from '../../../run/visit.ts';
 import { quoteWord } from '../../log/command.ts';
 import type { Approval } from '../../log/entries.ts';
@@ -13,9 +15,12 @@ import type { Announcer } from '../announcer.ts';
 import { readProgress } from '../journal/progress.ts';
 import type { LiveRequest } from '../live-request.ts';
 import { findLockHost } from '../lock-host.ts';
+import { describeLackOfUndo } from '../undo-notes.ts';
 import type { Variables } from '../variables.ts';
-import { type PostedRequest, postRequest, validMinutes } from './exchange.ts';
+import { postRequest, validMinutes } from './exchange.ts';
+import { describeRefused, type Refusal, type Refusals } from './refusals.ts';
 import {
+  type Answer,
   type ApprovalAnswer,
   type ApprovalRequest,
   createRequestId,
@@ -26,6 +31,19 @@ interface Parts {
   readonly variables: Variables;
   readonly journal: Journal;
   readonly announcer: Announcer | undefined;
+  readonly refusals: Refusals;
+}
+
+/** What a person at another terminal has said. A refusal is in the journal by then. */
+export type Verdict = ApprovalAnswer | { readonly refusal: Refusal };
+
+/** The step and its values, as people see them. */
+export interface Matter {
+  readonly state: string;
+  /** What a refusal would be about. */
+  readonly subject: string;
+  /** Those that stand. */
+  readonly refusals: readonly Refusal[];
 }
 
 export interface OpenRequest {
@@ -33,7 +51,8 @@ export interface OpenRequest {
   readonly command: string;
   /** The person who has agreed already, if the request is for a second one. */
   readonly first: string | undefined;
-  readonly approval: PostedRequest['approval'];
+  /** Resolves to undefined if the request has ended without an answer. */
+  readonly verdict: Promise<Verdict | undefined>;
   /** Resolves to the reason why the chat has not got the request, if there is one. */
   readonly chatProblem: Promise<string | undefined>;
 }
@@ -43,7 +62,7 @@ interface Pending {
   readonly withdraw: () => Promise<void>;
   readonly endsAt: number;
   /** Absent: the request is still open. */
-  end?: { readonly answer: ApprovalAnswer | undefined };
+  end?: Promise<Verdict | undefined>;
 }
 
 /** All that people have said about the step. */
@@ -57,8 +76,7 @@ export class Approvals {
   readonly #request: LiveRequest;
   readonly #parts: Parts;
   #pending: Pending | undefined;
-  /** The step and its values, as people have seen them. */
-  #state: string | undefined;
+  #matter: Matter = { state: '', subject: '', refusals: [] };
   #said: Said = {};
 
   constructor(request: LiveRequest, parts: Parts) {
@@ -72,7 +90,14 @@ export class Approvals {
   }
 
   get mayGoAlone(): boolean {
-    return readApprovalRules(this.#request.plan.target?.policy).breakGlass !== false;
+    return this.whyNotAlone === undefined;
+  }
+
+  /** A clause, if the step cannot go ahead without its second person. */
+  get whyNotAlone(): string | undefined {
+    if (this.#matter.refusals.length > 0) return 'after a refusal nobody may go on alone';
+    const { breakGlass } = readApprovalRules(this.#request.plan.target?.policy);
+    return breakGlass === false ? 'the policy lets nobody go on alone' : undefined;
   }
 
   get granted(): Granted {
@@ -90,16 +115,16 @@ export class Approvals {
   }
 
   /** What was said about another state does not count. */
-  async bindTo(state: string): Promise<void> {
-    if (state !== this.#state) await this.withdraw();
-    this.#state = state;
+  async bindTo(matter: Matter): Promise<void> {
+    if (matter.state !== this.#matter.state) await this.withdraw();
+    this.#matter = matter;
   }
 
   /** Replaces the open request. Once the step has its consent, it asks for a second person, and tells the chat. */
   async ask(
     visit: StepVisit,
     briefing: Briefing,
-    more: Pick<ApprovalRequest, 'choices' | 'cautions'>,
+    more: Pick<ApprovalRequest, 'choices' | 'cautions' | 'recap'>,
   ): Promise<OpenRequest> {
     const { plan, env, options, io } = this.#request;
     await this.cancelRequest();
@@ -116,24 +141,39 @@ export class Approvals {
     const command = `runbook approve${config} ${quoteWord(formatRequestId(id))}`;
     const announcer = first === undefined ? undefined : this.#parts.announcer;
     const chatProblem = Promise.resolve(announcer?.announceRequest(visit.step, command));
-    const approval = posted.approval.then((answer) => {
-      pending.end = { answer };
-      return answer;
+    const verdict = posted.answer.then((answer) => {
+      pending.end = this.#hear(visit, this.#pending === pending ? answer : undefined);
+      return pending.end;
     });
-    const request = { command, first, approval, chatProblem };
+    const request = { command, first, verdict, chatProblem };
     const endsAt = Date.now() + validMinutes * 60_000;
     const pending: Pending = { request, withdraw: posted.withdraw, endsAt };
     this.#pending = pending;
     return request;
   }
 
-  /** Resolves to the answer to the open request, once. A request that has ended without one takes all consent with it. */
-  async takeAnswer(): Promise<ApprovalAnswer | undefined> {
+  /** A refusal is noted at once, because an assistant may never ask again. */
+  async #hear(visit: StepVisit, answer: Answer | undefined): Promise<Verdict | undefined> {
+    if (answer === undefined || 'who' in answer) return answer;
+    const { variables, refusals, announcer } = this.#parts;
+    const who = answer.refusedBy.slice(0, 200);
+    const reason = variables.masker.mask(answer.reason).slice(0, 4096);
+    const { subject } = this.#matter;
+    const isShared = needsSecondPerson(visit.step, this.#request.plan);
+    announcer?.announceRefusal(visit.step, who, reason);
+    const refusal = await refusals.add(visit, { subject, who, reason }, isShared);
+    this.#matter = { ...this.#matter, refusals: [...this.#matter.refusals, refusal] };
+    return { refusal };
+  }
+
+  /** Resolves to the answer to the open request, once. A request that has ended without an approval takes all consent with it. */
+  async takeAnswer(): Promise<Verdict | undefined> {
     const { end, endsAt = Number.POSITIVE_INFINITY } = this.#pending ?? {};
-    const answer = Date.now() < endsAt ? end?.answer : undefined;
-    if (answer !== undefined) await this.cancelRequest();
-    else if (end !== undefined) await this.withdraw();
-    return answer;
+    if (end === undefined) return undefined;
+    const verdict = await end;
+    const isApproved = verdict !== undefined && 'who' in verdict && Date.now() < endsAt;
+    await (isApproved ? this.cancelRequest() : this.withdraw());
+    return isApproved || (verdict && 'refusal' in verdict) ? verdict : undefined;
   }
 
   /** Returns the lines that tell the operator what the run waits for. The indented one must not be wrapped. */
@@ -142,6 +182,7 @@ export class Approvals {
     const isHere = findLockHost(plan.target, env, io.cwd).prefix.length === 0;
     const where = isHere ? 'on this computer' : `wherever they reach \`${plan.target?.name}\``;
     return [
+      ...this.#matter.refusals.map(describeRefused),
       `Step \`${step.id}\` needs a second person. Within ${validMinutes} minutes, a colleague runs this in a checkout of the project, ${where}:`,
       '',
       `    ${command}`,
@@ -152,7 +193,7 @@ export class Approvals {
   async cancelRequest(): Promise<void> {
     const pending = this.#pending;
     this.#pending = undefined;
-    await pending?.withdraw();
+    await Promise.all([pending?.end, pending?.withdraw()]);
   }
 
   /** Forgets all that was said about the step. */
@@ -182,7 +223,7 @@ export class Approvals {
 
   /** Resolves to whether the typed line lets the step go ahead without its second person. A slip of the hand cannot. */
   async goAlone(typed: string): Promise<boolean> {
-    if (!this.mayGoAlone) throw new Error('The policy lets nobody go on alone');
+    if (!this.mayGoAlone) return false;
     const [, reason] = /^alone:\s*(\S.*)$/.exec(typed.trim()) ?? [];
     if (reason === undefined) return false;
     const alone = this.#parts.variables.masker.mask(reason);
@@ -192,17 +233,26 @@ export class Approvals {
   }
 
   /** Uses up what was said about the step that is about to run, and returns it for the journal. */
-  take({ step }: StepVisit): Approval | undefined {
+  async take({ step }: StepVisit): Promise<Approval | undefined> {
     const { by, alone, despite } = this.#said;
     this.#said = {};
     if (alone !== undefined) this.#parts.announcer?.announceAlone(step, alone);
-    return (by ?? alone ?? despite) === undefined ? undefined : { by: by ?? [], alone, despite };
+    if ((by ?? alone ?? despite) === undefined) return undefined;
+    const { refusals, subject } = this.#matter;
+    const isLifted = by !== undefined && refusals.length > 0;
+    if (isLifted) await this.#parts.refusals.lift(refusals, subject);
+    return {
+      by: by ?? [],
+      alone,
+      despite,
+      lifts: isLifted ? refusals.map(({ at }) => at) : undefined,
+    };
   }
 
   #describe(
     { step, phase: { file }, elements }: StepVisit,
     briefing: Briefing,
-  ): Omit<ApprovalRequest, 'cautions'> {
+  ): Omit<ApprovalRequest, 'cautions' | 'recap'> {
     const { plan } = this.#request;
     const { variables } = this.#parts;
     const { values, directory, place, above, warnings } = briefing;
@@ -226,6 +276,12 @@ export class Approvals {
       place,
       above,
       warnings,
+      warning: step.warning,
+      undo: step.undo ? { code: variables.masker.maskKnown(step.undo.code) } : describeLack(step),
     };
   }
+}
+
+function describeLack(step: Step): ApprovalRequest['undo'] {
+  return isChange(step) ? { lack: `This change${describeLackOfUndo(step)}` } : undefined;
 }

@@ -8,7 +8,7 @@ import { randomWord } from '../../../system/random-word.ts';
 import { endShell, type LockHost, startScript } from '../lock-host.ts';
 import { nameSealed, seal, unseal } from '../seal.ts';
 import {
-  type ApprovalAnswer,
+  type Answer,
   type ApprovalRequest,
   answerSchema,
   formatRequestId,
@@ -20,8 +20,8 @@ import {
 export const validMinutes = 10;
 
 export interface PostedRequest {
-  /** Resolves to undefined if the request has ended without an approval. */
-  readonly approval: Promise<ApprovalAnswer | undefined>;
+  /** Resolves to undefined if the request has ended without an answer. */
+  readonly answer: Promise<Answer | undefined>;
   readonly withdraw: () => Promise<void>;
 }
 
@@ -50,20 +50,20 @@ export async function postRequest(
     'echo taken >>"$request"',
     'for try in {1..50}; do compgen -G "$request.*" >/dev/null || break; sleep 0.1; done',
   ]);
-  const { promise: approval, resolve } = Promise.withResolvers<ApprovalAnswer | undefined>();
+  const { promise: approval, resolve } = Promise.withResolvers<Answer | undefined>();
   let isTaken = false;
   if (shell.stdout)
     createInterface({ input: shell.stdout }).on('line', (line) => {
       const [, sealed = ''] = line.split(`${mark} answer `);
       const { data } = answerSchema.safeParse(unseal(id.code, sealed));
-      if (data === undefined || data.who === request.first || isTaken) return;
+      if (data === undefined || isTaken || ('who' in data && data.who === request.first)) return;
       isTaken = true;
       shell.stdin?.end('\n');
       resolve(data);
     });
   shell.once('close', () => resolve(undefined));
   const said = await answer;
-  if (said === 'posted') return { approval, withdraw: () => endShell(shell) };
+  if (said === 'posted') return { answer: approval, withdraw: () => endShell(shell) };
   await endShell(shell);
   throw describeTrouble('Cannot leave the request for approval', mailbox, said);
 }
@@ -79,8 +79,8 @@ export async function readRequest(mailbox: Mailbox): Promise<ApprovalRequest> {
   throw describeTrouble('Cannot read the request', mailbox, said);
 }
 
-/** Resolves when the run has taken the approval, and throws if it does not. */
-export async function answerRequest(mailbox: Mailbox, answer: ApprovalAnswer): Promise<void> {
+/** Resolves when the run has taken the answer, and throws if it does not. */
+export async function answerRequest(mailbox: Mailbox, answer: Answer): Promise<void> {
   const said = await ask(mailbox, [
     'own=$request.$$',
     'trap \'rm -f -- "$own"\' EXIT; trap exit HUP TERM PIPE',
@@ -94,7 +94,7 @@ export async function answerRequest(mailbox: Mailbox, answer: ApprovalAnswer): P
     'echo "$mark The run does not answer"',
   ]);
   if (said === 'gone') throw describeGone(mailbox.id);
-  if (said !== 'taken') throw describeTrouble('The approval has not arrived', mailbox, said);
+  if (said !== 'taken') throw describeTrouble('The answer has not arrived', mailbox, said);
 }
 
 function start({ id, host, signal }: Mailbox, lines: readonly string[]) {
@@ -114,7 +114,7 @@ async function ask(mailbox: Mailbox, lines: readonly string[]): Promise<string> 
 function describeGone(id: RequestId): UserError {
   return new UserError(
     `There is no request \`${formatRequestId(id)}\` to approve`,
-    `a request ends after ${validMinutes} minutes, and when its step is approved or skipped, or its values change. Ask for a new one`,
+    `a request ends after ${validMinutes} minutes, and when its step is approved, refused or skipped, or its values change. Ask for a new one`,
   );
 }
 

@@ -37,18 +37,30 @@ export const requestSchema = z.object({
   place: z.record(z.string(), z.string()).optional(),
   above: z.array(z.string()).readonly(),
   warnings: z.array(z.string()).readonly(),
+  /** The page's callout above the step. */
+  warning: z.string().optional(),
+  /** The commands that take the change back, or else a sentence about their lack. */
+  undo: z.object({ code: z.string().optional(), lack: z.string().optional() }).optional(),
+  /** The lines that tell what has led to the step. */
+  recap: z.array(z.string()).readonly().default([]),
   /** What holds the step back. An approval only counts if it overrides all of that. */
   cautions: z.array(z.string()).readonly().default([]),
 });
 
-export const answerSchema = z.object({
+/** It has no `who`, so a run of a release without refusals passes over it, and does not take it for an approval. */
+const refusalSchema = z.object({ refusedBy: z.string(), reason: z.string() });
+
+const approvalSchema = z.object({
   who: z.string(),
   /** The cautions despite which the person has chosen to go on. */
   overridden: z.array(z.string()).readonly().optional(),
   filled: z.object({ choice: z.int(), values: z.record(z.string(), z.string()) }).optional(),
 });
 
-export type ApprovalAnswer = z.infer<typeof answerSchema>;
+export const answerSchema = z.union([refusalSchema, approvalSchema]);
+
+export type Answer = z.infer<typeof answerSchema>;
+export type ApprovalAnswer = z.infer<typeof approvalSchema>;
 export type ApprovalRequest = z.infer<typeof requestSchema>;
 
 /** What a colleague has to name, as in `production.3f9c0a71d2b84e56`. */

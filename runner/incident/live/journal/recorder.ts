@@ -33,7 +33,7 @@ export interface RecorderParts extends UndoValuePlaces {
   /** Is awaited before each step that may change something, and throws if it must not begin. */
   readonly beforeChange: (visit: StepVisit) => Promise<void>;
   /** Uses up the approvals of a step that is about to run. */
-  readonly takeApproval: (visit: StepVisit) => Approval | undefined;
+  readonly takeApproval: (visit: StepVisit) => Promise<Approval | undefined>;
 }
 
 export class JournalRecorder implements Recorder {
@@ -55,7 +55,7 @@ export class JournalRecorder implements Recorder {
   async run<Ran extends RanStep>(turn: ReachedStep, execute: () => Promise<Ran>): Promise<Ran> {
     const { variables, briefer, memory, beforeChange, takeApproval } = this.#parts;
     const { step } = turn;
-    const approval = takeApproval(turn);
+    const approval = await takeApproval(turn);
     if (classOf(step) !== 'read-only') await beforeChange(turn);
     const place = await briefer.places.begin(turn);
     const environment = briefer.environmentOf(step);

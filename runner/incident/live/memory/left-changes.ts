@@ -80,6 +80,10 @@ export function hashPlace(run: string, place: Place): string {
   return digest(`${run} ${JSON.stringify(Object.entries(place).toSorted())}`, 4);
 }
 
+export function hashRefused(subject: unknown): string {
+  return digest(JSON.stringify(subject), 4);
+}
+
 function digest(source: string, length: number): string {
   return createHash('sha256').update(source).digest('hex').slice(0, length);
 }

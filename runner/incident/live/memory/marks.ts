@@ -31,9 +31,19 @@ const markSchema = z.discriminatedUnion('kind', [
     kind: z.literal('sitting'),
     isOver: z.boolean(),
   }),
+  /** Somebody has refused a step at this time. A second mark with `isLifted` says that it has been approved since. */
+  z.object({
+    ...common,
+    ...z.pick(leftRunSchema, { run: true, who: true, at: true }).shape,
+    kind: z.literal('refusal'),
+    /** A short hash of the page, the step and its values. */
+    subject: z.string(),
+    isLifted: z.boolean(),
+  }),
 ]);
 
 export type Mark = z.infer<typeof markSchema>;
+export type RefusalMark = Extract<Mark, { kind: 'refusal' }>;
 export type OwnedMark = Mark & { readonly owner: string };
 
 /** It has room for some thousand changes. */

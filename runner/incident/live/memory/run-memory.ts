@@ -21,7 +21,7 @@ import {
   listSettled,
   type OpenChange,
 } from './left-changes.ts';
-import type { OwnedMark } from './marks.ts';
+import type { OwnedMark, RefusalMark } from './marks.ts';
 import {
   hasEndedWell,
   hideValues,
@@ -44,6 +44,7 @@ export class RunMemory {
   /** The pages whose lock the run had when it last read the marks. */
   readonly #known = new Set<string>();
   #earlier: EarlierRuns = { open: [], closed: [] };
+  #refusals: readonly RefusalMark[] = [];
   #journals: readonly StoredJournal[] = [];
   /** The changes that this process's mark has. */
   #marked = '[]';
@@ -77,9 +78,34 @@ export class RunMemory {
       if (!isHostTrouble(error)) throw error;
       this.#notes.add(`${error.message}. This run knows only the journals of this project.`);
     }
+    this.#refusals = marks.filter((mark) => mark.kind === 'refusal');
     this.#journals = this.#target.listJournals(this.#journal);
     const { open, closed } = this.#target.join(this.#journals, marks);
     this.#earlier = { open: open.filter(({ run }) => run !== this.#run), closed };
+  }
+
+  /** Returns the path of a page from the config. */
+  locate(file: string): string {
+    return this.#target.locate(file);
+  }
+
+  async listRefusalMarks(file: string): Promise<readonly RefusalMark[]> {
+    await this.recall(file);
+    return this.#refusals;
+  }
+
+  async markRefusal(
+    refusal: Pick<RefusalMark, 'at' | 'who' | 'subject' | 'isLifted'>,
+  ): Promise<void> {
+    const mark = { ...refusal, run: this.#run };
+    this.#refusals = [...this.#refusals, { format: 1, kind: 'refusal', ...mark }];
+    try {
+      await this.#target.markRefusal(mark);
+    } catch (error) {
+      if (!isHostTrouble(error)) throw error;
+      const what = refusal.isLifted ? 'that the refusal is lifted' : 'of the refusal';
+      this.#notes.add(`${error.message}. Other runs do not learn ${what}.`);
+    }
   }
 
   /** Returns the earlier runs that have left a change on this page. */

@@ -10,7 +10,7 @@ import { digestName } from '../page-lock.ts';
 import type { LockedPages, RunLocks } from '../run-locks.ts';
 import { type EarlierRuns, joinEarlierRuns } from './earlier-runs.ts';
 import type { Closure, LeftRun } from './left-changes.ts';
-import { Marks, type OwnedMark } from './marks.ts';
+import { Marks, type OwnedMark, type RefusalMark } from './marks.ts';
 import type { Locate } from './read-journal.ts';
 
 export class TargetMemory {
@@ -54,8 +54,8 @@ export class TargetMemory {
   async readMarks(): Promise<readonly OwnedMark[]> {
     const [marks = [], history] = await Promise.all([this.#shared?.marks.read(), this.#history()]);
     return marks.filter((mark) => {
-      if (mark.kind !== 'left') return true;
       if (history !== undefined && mark.history !== undefined) return history === mark.history;
+      if (mark.kind !== 'left') return true;
       return Object.entries(mark.titles).some(([page, title]) => this.#titles[page] === title);
     });
   }
@@ -82,6 +82,16 @@ export class TargetMemory {
     const name = `${run}.closure.${randomWord()}`;
     await this.#shared?.marks.write(name, { format: 1, kind: 'closure', ...closure });
     if (isWhole) await this.#shared?.marks.remove(`${run}.left.`);
+  }
+
+  async markRefusal(refusal: Omit<RefusalMark, 'format' | 'kind' | 'history'>): Promise<void> {
+    const mark = {
+      format: 1,
+      kind: 'refusal',
+      history: await this.#history(),
+      ...refusal,
+    } as const;
+    await this.#shared?.marks.write(`${refusal.run}.refusal.${randomWord()}`, mark);
   }
 
   async #history(): Promise<string | undefined> {
