@@ -51,7 +51,8 @@ export interface Operator {
   readonly onEnd: (aftermath: readonly string[]) => void;
 }
 
-export interface Orders extends Pick<RunbookContext, 'emit' | 'resume' | 'earlierChanges'> {
+export interface Orders
+  extends Pick<RunbookContext, 'emit' | 'resume' | 'earlierChanges' | 'afterSteps'> {
   readonly decide: StepController;
   /** Says for the journal how the run has ended. */
   readonly conclude: (report: RunbookReport) => LiveEnd;

@@ -2,14 +2,18 @@
 // prompts, and `mcp` only speaks JSON.
 import type { OpenRequest } from '../incident/live/approvals/approvals.ts';
 import type { Assessment } from '../incident/live/clearance.ts';
+import type { EarlyEnd } from '../incident/live/journal/recorder.ts';
+import { listTypedCommands } from '../incident/live/journal/typed-commands.ts';
 import type { LiveRun } from '../incident/live/live-run.ts';
 import type { StartingPoint } from '../incident/live/starting-point.ts';
+import { readTypedStep } from '../incident/live/typed-step.ts';
 import { mayRequestUndo, undoesBeforeRetry } from '../incident/live/undo-notes.ts';
 import { nameOf } from '../incident/screens/step-place.ts';
 import type { RunEvent } from '../model/event.ts';
 import type { RunbookReport } from '../model/report.ts';
 import type { Destination } from '../plan/walk/seek.ts';
 import type {
+  OpenShell,
   Passing,
   RanStep,
   RunStepOptions,
@@ -36,6 +40,8 @@ export class LedRun {
   readonly live: LiveRun;
   /** Gets the events of the run. That of a revised step only comes if the journal has the step. */
   onEvent: (event: RunEvent) => void = () => undefined;
+  /** Is awaited if the page's steps end early. The shell stays open for the lead's own commands until then. */
+  onEarlyEnd: (early: EarlyEnd) => Promise<void> = async () => undefined;
   /** The last step that the run has come to. */
   reached: string | undefined;
   /** The step at which the lead has left the run, if so. */
@@ -53,6 +59,8 @@ export class LedRun {
   #hasReachedStart: boolean;
   #offer: Assessment | undefined;
   #tried: StepTurn | undefined;
+  /** Present during `onEarlyEnd`. */
+  #openShell: OpenShell | undefined;
 
   /** Resolves once the run has its lock and its journal. Throws a `UserError` if a colleague has the page. */
   static start(engine: Engine, start: LedStart): Promise<LedRun> {
@@ -147,14 +155,47 @@ export class LedRun {
     offer: Assessment,
     options: Pick<RunStepOptions, 'signal' | 'reply'>,
   ): Promise<RanStep> {
-    if (offer !== this.#offer || offer.obstacles.length > 0)
-      throw new Error(`Step \`${offer.turn.step.id}\` was about to run despite an obstacle`);
+    this.#takeOffer(offer);
     const turn = this.#turns.current;
     const reply = options.reply ?? this.live.approvals.reply;
-    this.#offer = undefined;
     const ran = await this.live.recorder.run(turn, () => turn.run({ ...options, reply }));
     this.#tried = turn;
     return ran;
+  }
+
+  /** Says what stands between a command that a person has typed and its start, or why the text is no command. */
+  async offerCommand(code: string): Promise<Assessment | string> {
+    if (this.#start.kind !== 'person') throw new Error('Only a person types commands');
+    const { journal, variables, clearance } = this.live;
+    variables.masker.learnForms(code);
+    const id = `command-${listTypedCommands(journal).length + 1}`;
+    const step = await readTypedStep(code, id, this.#start.plan);
+    if (typeof step === 'string') return variables.masker.mask(step);
+    const shell = this.#openShell ?? this.#turns.current;
+    const { file } = shell;
+    const procedure = { file, title: step.title, steps: [step], parameters: [] };
+    const { undoes: _, ...around } = { undoes: undefined, ...shell };
+    const place = { rounds: {}, isRouted: false, undoNames: [], required: [] };
+    this.#offer = await clearance.assess(
+      { ...around, ...place, step, procedure, isTyped: true },
+      true,
+    );
+    return this.#offer;
+  }
+
+  /** Runs the command of the last offer, which must have no obstacle. The run stays where it is. */
+  async runCommand(offer: Assessment, signal: AbortSignal): Promise<RanStep> {
+    this.#takeOffer(offer);
+    const { turn } = offer;
+    const { runTyped } = this.#openShell ?? this.#turns.current;
+    const at = this.#openShell ? undefined : this.#turns.current;
+    return await this.live.recorder.runTyped(turn, at, () => runTyped(turn.step, signal));
+  }
+
+  #takeOffer(offer: Assessment): void {
+    if (offer !== this.#offer || offer.obstacles.length > 0)
+      throw new Error(`Step \`${offer.turn.step.id}\` was about to run despite an obstacle`);
+    this.#offer = undefined;
   }
 
   /** Goes on after a step that has passed. */
@@ -228,6 +269,14 @@ export class LedRun {
         if (event.kind !== 'step-revised' || recorder.revise(event.report)) this.onEvent(event);
       },
       decide: async (turn) => this.#passOver(turn) ?? (await this.#present(turn)),
+      afterSteps: async (shell) => {
+        if (recorder.early === undefined || this.leftAt !== undefined || this.#isInterrupted)
+          return;
+        this.#openShell = shell;
+        await this.onEarlyEnd(recorder.early).finally(() => {
+          this.#openShell = undefined;
+        });
+      },
       conclude: (report) => {
         this.#report.resolve(report);
         this.#turns.close();

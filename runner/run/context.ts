@@ -13,7 +13,7 @@ import type { Bindings, WalkState } from '../plan/walk/state.ts';
 import type { RunFolder } from '../shell/run-folder.ts';
 import type { AfterStepHook } from './after-step.ts';
 import type { Alone, GateVisit } from './gate-visit.ts';
-import type { ReachedStep, Recorder, StepController } from './step-controller.ts';
+import type { OpenShell, ReachedStep, Recorder, StepController } from './step-controller.ts';
 import type { HeldBack } from './stop-rule.ts';
 import type { RunValues } from './values/values.ts';
 
@@ -61,6 +61,8 @@ export interface RunbookContext {
   readonly keepGoing?: boolean | undefined;
   /** Hook that decides about each of the page's steps. Default: run all until one does not pass. */
   readonly lead?: StepController;
+  /** Is awaited after the page's last step in a run with `lead`, before its shell ends. */
+  readonly afterSteps?: (shell: OpenShell) => Promise<void>;
   /** Keeps the journal of a run without `lead`. Default: none. */
   readonly recorder?: Recorder | undefined;
   /** Called when a decision or a loop ends the page's steps. Its reason is not masked. */

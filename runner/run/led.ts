@@ -20,6 +20,7 @@ interface LedSteps {
   readonly access: ShellAccess;
   readonly bind: (bindings: Bindings) => Promise<void>;
   readonly run: (visit: StepVisit, options: RunStepOptions) => Promise<RanStep>;
+  readonly runTyped: (phase: PlannedPhase, step: Step, signal: AbortSignal) => Promise<RanStep>;
   /** Returns the report of a step that does not run. */
   readonly skip: (phase: PlannedPhase, step: Step, reason: string) => StepReport;
 }
@@ -33,6 +34,10 @@ export async function runControlled(
 ): Promise<void> {
   const { access } = steps;
   let stopReason: string | undefined;
+  const openShell = (at: PlannedPhase) => ({
+    ...access,
+    runTyped: (step: Step, signal: AbortSignal) => steps.runTyped(at, step, signal),
+  });
   const visit = async (visited: StepVisit): Promise<WalkEvent> => {
     const skip = (reason: string): StepReport => steps.skip(visited.phase, visited.step, reason);
     let ran: RanStep | undefined;
@@ -53,7 +58,12 @@ export async function runControlled(
     if (phase.kind === 'steps') stopReason ??= state.ending?.skipReason;
     const decision =
       stopReason === undefined
-        ? await lead({ ...visited, ...access, isRolledBack: () => isRolledBack === true, run })
+        ? await lead({
+            ...visited,
+            ...openShell(visited.phase),
+            isRolledBack: () => isRolledBack === true,
+            run,
+          })
         : undefined;
     if (decision?.kind === 'go-back') return { kind: 'seek', to: decision.to };
     if (decision?.kind === 'stop') stopReason = decision.reason;
@@ -93,6 +103,15 @@ export async function runControlled(
       // After the lead has stopped, its record must keep the values of the step where it did.
       if (stopReason === undefined || state.ending) state.context.onBind?.(bindings);
     },
+  });
+  const { pageWalk, context } = state;
+  if (phase.kind !== 'steps' || pageWalk === undefined) return;
+  await context.afterSteps?.({
+    ...openShell(phase),
+    phase,
+    file: phase.file,
+    walk: pageWalk,
+    elements: {},
   });
 }
 

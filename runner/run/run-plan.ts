@@ -308,6 +308,10 @@ class RunbookRun {
         state.executeVisit(visit, session, limits),
       );
     };
+    const runTyped = (at: PlannedPhase, step: Step, signal: AbortSignal): Promise<RanStep> => {
+      const limits = { signal: AbortSignal.any([state.context.signal, signal]), keepsOutput: true };
+      return shell.run(step, {}, (session) => state.execute(at, step, session, limits));
+    };
     const skip = (at: PlannedPhase, step: Step, reason: string): StepReport =>
       state.notRun(at, step, 'skip', reason);
     const guarded: StepController = async (turn) => {
@@ -316,6 +320,7 @@ class RunbookRun {
     };
     await runControlled(state, phase, guarded, {
       run,
+      runTyped,
       skip,
       access: shell.access,
       bind: shell.bind,

@@ -101,7 +101,14 @@ export interface StepTurn extends StepVisit {
   readonly isRolledBack: () => boolean;
   /** Runs the step. May be called several times to retry, or not at all. For a step by hand it says that it is done. */
   readonly run: (options?: RunStepOptions) => Promise<RanStep>;
+  /** Runs a step that is on no page, in the same shell. The walk learns nothing of it. */
+  readonly runTyped: (step: Step, signal: AbortSignal) => Promise<RanStep>;
 }
+
+/** The shell of a run whose steps have ended, and the place that its walk has come to. */
+export interface OpenShell
+  extends ShellAccess,
+    Pick<StepTurn, 'phase' | 'file' | 'walk' | 'elements' | 'runTyped'> {}
 
 export type StepDecision =
   /** Continue, whatever the result was. `row`: the one to follow. Default: the one that matched, if any. */
@@ -132,7 +139,11 @@ export type ShellAccess = Pick<
 >;
 
 /** The step that a live run has come to, whoever gives its orders. */
-export type ReachedStep = StepVisit & ShellAccess;
+export type ReachedStep = StepVisit &
+  ShellAccess & {
+    /** The operator has typed the step, and it is on no page. */
+    readonly isTyped?: true;
+  };
 
 /** Why and how a run goes on after a step that has not run, or has not passed. */
 export interface Passing extends Omit<Extract<StepDecision, { kind: 'go-on' }>, 'kind'> {

@@ -3,12 +3,16 @@ import { existsSync, realpathSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { globSync } from 'glob';
 import { UserError } from '../../errors.ts';
+import { openJournal } from '../../incident/live/journal/file.ts';
+import { createJournalMasker } from '../../incident/live/journal/masker.ts';
 import type { AlertRule } from '../../project/alerts/rule-file.ts';
 import { imageFile } from '../../project/site/images.ts';
+import type { Io } from '../../system/io.ts';
 import { readInput } from '../../system/read-input.ts';
 import { createFolder, giveToCaller } from '../../system/sudo-owner.ts';
 import { Collection, cramFile, markdownFile, renameFiles } from './collection.ts';
 import { type Conversion, convert, convertInCollection, staysAsItIs } from './convert.ts';
+import { fromJournal } from './from-journal.ts';
 import { convertImage } from './images.ts';
 
 export interface Imported extends Conversion {
@@ -17,6 +21,19 @@ export interface Imported extends Conversion {
   readonly name: string;
   /** What is written in the place of a file that is no page. */
   readonly bytes?: Buffer;
+}
+
+/** The name of the draft begins with `_`, so sites that do not know `draft: true` leave it out too. */
+export function importJournal(file: string, { cwd, env }: Io): Imported {
+  const journal = openJournal(file, cwd);
+  const draft = fromJournal(journal);
+  if (draft === undefined)
+    throw new UserError(
+      `The journal \`${file}\` has no command that is not on its page`,
+      'in `runbook guide`, type `!` and a command to run one',
+    );
+  const text = createJournalMasker(journal, env).mask(draft.text);
+  return { ...draft, text, file, name: `_${basename(file, '.jsonl')}.md` };
 }
 
 export function importFile(file: string, rules: readonly AlertRule[], cwd: string): Imported {

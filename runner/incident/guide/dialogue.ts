@@ -8,6 +8,7 @@ import type { Destination } from '../../plan/walk/seek.ts';
 import { safeLine, safeLines } from '../../results/report/safe-lines.ts';
 import type { ReachedStep, StepTurn } from '../../run/step-controller.ts';
 import type { Assessment } from '../live/clearance.ts';
+import type { EarlyEnd } from '../live/journal/recorder.ts';
 import { wrapText } from '../live/wrap-text.ts';
 import { isCaution } from '../log/obstacles.ts';
 import { briefingLines, fillIn } from '../screens/briefing.ts';
@@ -16,6 +17,7 @@ import { chooseQuestion, type GoingBack, offerGoingBack } from './earlier-answer
 import { listObstacleLines } from './obstacle-lines.ts';
 import { Prompts } from './prompts.ts';
 import type { SessionOptions } from './session-options.ts';
+import { TypedCommands } from './typed-commands.ts';
 
 /** The ways to leave a step without running it, or after it has failed. */
 export type Leaving =
@@ -31,7 +33,7 @@ type BeforeStep =
   | Leaving
   | { readonly kind: 'run' }
   | { readonly kind: 'override' }
-  /** The user has set a variable, so the question is another one. */
+  /** The user has set a variable or typed a command, so the question is another one. */
   | { readonly kind: 'changed' };
 
 export type AfterFailure =
@@ -50,15 +52,19 @@ interface ChosenRow {
 
 const goOnAnyway: Choice = { key: 'anyway', what: 'continue, which the journal notes' };
 
+const typeCommand: Choice = { key: '!', what: 'command' };
+
 export class Dialogue {
   readonly #options: SessionOptions;
   readonly #skippedSections = new Map<Section, string>();
   readonly #prompts: Prompts;
+  readonly #commands: TypedCommands;
   #isConfirmed: boolean;
 
   constructor(options: SessionOptions) {
     this.#options = options;
     this.#prompts = new Prompts(options);
+    this.#commands = new TypedCommands(options, this.#prompts, (offer) => this.#confirm(offer));
     this.#isConfirmed = options.isConfirmed;
   }
 
@@ -122,11 +128,12 @@ export class Dialogue {
       { key: 'v', what: 'variable' },
       { key: 'o', what: 'output' },
       ...(troubleshooting.length > 0 ? [{ key: 't', what: 'hints' }] : []),
+      typeCommand,
       { key: 'q', what: 'quit' },
     ];
     return await this.#prompts.untilLeaving<AfterFailure>({ kind: 'quit' }, async () => {
       for (;;) {
-        const key = await this.#prompts.choose(choices);
+        const key = await this.#chooseOrType(choices);
         if (key === 'r') return { kind: 'retry' };
         if (key === 'u') return { kind: 'undo' };
         if (key === 'e') return { kind: 'escalate' };
@@ -140,6 +147,40 @@ export class Dialogue {
         return this.#leave(reason, chosen);
       }
     });
+  }
+
+  /** Keeps the shell open after the page has ended early. Resolves to false if the user quits. */
+  async afterEarlyEnd({ kind, step, reason }: EarlyEnd): Promise<boolean> {
+    const { led, prose, look } = this.#options;
+    const { stopFile, stopRow } = led.live.recorder;
+    const advice =
+      kind === 'escalation' && stopFile !== undefined
+        ? prose.escalation(stopFile, stopRow, look())
+        : [];
+    const what = kind === 'fail' ? 'The page gives up' : 'Stop here and hand over. The page ends';
+    await this.#say(
+      ...(advice.length > 0 ? [...advice, ''] : []),
+      ...this.wrapped(safeLine(`${what} at step \`${step}\`: ${reason}`)),
+      ...this.wrapped(
+        'Its shell is still open. What you type after `!` runs there, and goes into the journal.',
+      ),
+    );
+    const choices = [
+      { key: '', what: 'end the run' },
+      { key: 'o', what: 'output' },
+      typeCommand,
+      { key: 'q', what: 'quit' },
+    ];
+    return await this.#prompts.untilLeaving(false, async () => {
+      for (;;) if ((await this.#chooseOrType(choices)) === '') return true;
+    });
+  }
+
+  /** Also runs the command, if the answer is one. */
+  async #chooseOrType(...asked: Parameters<Prompts['choose']>): Promise<string> {
+    const key = await this.#prompts.choose(...asked);
+    if (key === '!') await this.#commands.take(this.#prompts.command);
+    return key;
   }
 
   /** Undefined: follow the row that matches now. `row`: the one of the remedy, if the page still has it. */
@@ -236,13 +277,14 @@ export class Dialogue {
       ...(this.#restOfSection(turn).length > 1 ? [{ key: 'k', what: 'skip section' }] : []),
       { key: 'v', what: 'variable' },
       ...(this.#prompts.output === undefined ? [] : [{ key: 'o', what: 'output' }]),
+      typeCommand,
       { key: 'q', what: 'quit' },
     ];
     for (;;) {
-      const key = await this.#prompts.choose(choices, run?.key === 'y' ? { n: 's' } : {});
+      const key = await this.#chooseOrType(choices, run?.key === 'y' ? { n: 's' } : {});
       if (key === run?.key && run === goOnAnyway) return { kind: 'override' };
       if (key === run?.key && (await this.#confirm(offer))) return { kind: 'run' };
-      if (key === 'v') return { kind: 'changed' };
+      if (['v', '!'].includes(key)) return { kind: 'changed' };
       if (key === 'b') return (await chooseQuestion(earlier, this.#prompts)) ?? { kind: 'changed' };
       const reason = key === run?.key ? undefined : await this.#prompts.reason();
       if (reason === undefined) continue;

@@ -21,7 +21,7 @@ export interface GuideEnd extends LedEnd {
   readonly plan: Plan;
   readonly led: LedRun;
   readonly report: RunbookReport;
-  /** The page's text after its last step, or about handing over. */
+  /** The page's text after its last step. */
   readonly epilogue: readonly string[];
 }
 
@@ -136,11 +136,14 @@ function summary(
     .filter((step) => step.outcome === 'fail' || step.outcome === 'error')
     .map(({ id, name = id, outcome, reason = outcome }) => safeLine(`• ${name}: ${reason}`));
   const steps = `${count(own.length, 'step')}, ${parts.join(', ')}.`;
-  const what = early?.kind === 'fail' ? 'The run ends' : 'Stop here and hand over. The run ends';
   const lines =
     early === undefined
       ? [`End of the ${options.undo ? 'undo' : 'page'}: of ${steps}`, ...bad]
-      : [safeLine(`${what} at step \`${early.step}\`: ${early.reason}`), `Of ${steps}`, ...bad];
+      : [
+          safeLine(`The run ends at step \`${early.step}\`: ${early.reason}`),
+          `Of ${steps}`,
+          ...bad,
+        ];
   return lines.flatMap((line) => wrapText(line, terminal.columns));
 }
 

@@ -3,7 +3,6 @@
 import { Engine } from '../../engine/engine.ts';
 import { LedRun } from '../../engine/led-run.ts';
 import { maskerOf } from '../../mask/plan-masker.ts';
-import type { RunbookReport } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
 import { resolveTarget } from '../../project/config/targets.ts';
 import { rejectUnusedApproval } from '../../project/runs/enforce-policy.ts';
@@ -80,7 +79,7 @@ export async function guidePage(request: GuideRequest): Promise<number> {
     await tellAftermath(terminal, end.aftermath);
     throw error;
   });
-  const epilogue = findEpilogue(request, { report, live: led.live, prose }, look());
+  const epilogue = findEpilogue(request, { live: led.live, prose }, look());
   return await finishGuide(request, { ...end, led, plan, report, epilogue });
 }
 
@@ -110,17 +109,12 @@ function takesBack({ options }: GuideRequest): boolean {
   return options.rollback === true || options.undo === true;
 }
 
-/** Returns the page's text after its last step, or about handing over. */
+/** Returns the page's text after its last step. */
 function findEpilogue(
   request: GuideRequest,
-  {
-    report,
-    live,
-    prose,
-  }: { readonly report: RunbookReport; readonly live: LiveRun; readonly prose: Prose },
+  { live, prose }: { readonly live: LiveRun; readonly prose: Prose },
   look: ScreenStyle,
 ): readonly string[] {
-  if (report.handOver) return prose.escalation(report.handOver.file, live.recorder.stopRow, look);
   if (takesBack(request) || live.recorder.early !== undefined) return [];
   return prose.around(request.runbook.file, live.steps, look).atTheEnd;
 }

@@ -139,7 +139,7 @@ export class Presenter {
   }
 }
 
-const lostShell =
+export const lostShell =
   'The shell of this step has ended. The next step gets a new one, without what this step set in it.';
 
 const verdicts = {

@@ -10,7 +10,7 @@ import { type Choice, fullOutputLines, promptLines } from '../screens/screens.ts
 import type { SessionOptions } from './session-options.ts';
 
 /** Thrown by a nested prompt when the user wants to quit. */
-class Quitting extends Error {}
+export class Quitting extends Error {}
 
 export class Prompts {
   readonly #options: SessionOptions;
@@ -18,6 +18,8 @@ export class Prompts {
   output: StepReport | undefined;
   /** For `t`. */
   troubleshooting: readonly string[] = [];
+  /** What was typed behind the last `!`. */
+  command = '';
 
   constructor(options: SessionOptions) {
     this.#options = options;
@@ -32,7 +34,7 @@ export class Prompts {
     const choices = given.toSpliced(-1, 0, { key: 'a', what: 'note' });
     for (;;) {
       const typed = await this.ask(promptLines(choices, look()));
-      const key = others[typed] ?? typed;
+      const key = others[typed] ?? this.#readKey(typed);
       if (!choices.some((choice) => choice.key === key)) await this.#tellUnknown(typed, choices);
       else if (key === 'q') throw new Quitting();
       else if (key === 'a') await this.#addNote();
@@ -43,6 +45,12 @@ export class Prompts {
         await this.#say(...this.troubleshooting, '');
       } else return key;
     }
+  }
+
+  #readKey(typed: string): string {
+    if (!typed.startsWith('!')) return typed;
+    this.command = typed.slice(1);
+    return '!';
   }
 
   async #tellUnknown(typed: string, choices: readonly Choice[]): Promise<void> {

@@ -40,6 +40,9 @@ export class GuideSession {
     this.#dialogue = new Dialogue(options);
     this.#presenter = new Presenter(options);
     options.led.onEvent = (event) => this.#onEvent(event);
+    options.led.onEarlyEnd = async (early) => {
+      this.#hasQuit = !(await this.#dialogue.afterEarlyEnd(early));
+    };
   }
 
   /** Resolves after the last step, or when the user quits. */
@@ -47,7 +50,7 @@ export class GuideSession {
     const { led } = this.#options;
     while (!this.#hasQuit) {
       const turn = await led.next();
-      if (turn === undefined) return;
+      if (turn === undefined || this.#hasQuit) return;
       await this.#takeTurn(turn).catch((error: Error) => led.abandon(error));
     }
   }

@@ -8,6 +8,7 @@ import { findPageUrl } from '../../project/pages/page-url.ts';
 import { count } from '../../results/report/format-time.ts';
 import { safeLine } from '../../results/report/safe-lines.ts';
 import { createPageProgram } from '../../run/walk.ts';
+import { quoteWord } from '../log/command.ts';
 import { toIncident } from '../log/journal.ts';
 import { PageLibrary } from '../log/library.ts';
 import { encodeIncident } from '../log/link.ts';
@@ -15,10 +16,11 @@ import { Replay } from '../log/replay.ts';
 import { shareIncident } from '../log/share.ts';
 import { writeGuideCommand } from './guide-command.ts';
 import type { HandOverKey } from './hand-over/key.ts';
-import { listChangesInEffect, listUndoneSteps, nameChange } from './journal/changes.ts';
+import { listChangesInEffect, listUndoneSteps, nameChangesInEffect } from './journal/changes.ts';
 import type { StoredJournal } from './journal/file.ts';
 import { keptDays, type PrivateValues } from './journal/private-values.ts';
 import { restoreChanges } from './journal/restore-changes.ts';
+import { listTypedChanges, listTypedCommands } from './journal/typed-commands.ts';
 import { createRecall } from './journal/undo-values.ts';
 import type { LiveRequest } from './live-request.ts';
 import { findLockHost } from './lock-host.ts';
@@ -49,9 +51,13 @@ export async function describeAftermath(
     ...(isWorthResuming ? await describeContinuation(request, journal) : []),
     ...(isWorthResuming && key ? describeHandOver(request, journal, key) : []),
     ...describeClosing(request, journal),
+    ...describeDraft(journal),
   ];
   return paragraphs.flatMap((lines) => ['', ...lines.map(safeLine)]);
 }
+
+const typedChanges =
+  'A typed command counts as a change unless it is known to only read, and has no undo.';
 
 const overtaken =
   'The changes before one that cannot be undone should stay: their undos expect the state before it.';
@@ -77,6 +83,14 @@ function describeHandOver(
     ],
     [writeGuideCommand(request, { file: start.file, mode, steps, key })],
     ...(isHere ? [[send]] : []),
+  ];
+}
+
+function describeDraft(journal: StoredJournal): Paragraphs {
+  if (listTypedCommands(journal).length === 0) return [];
+  return [
+    ['To turn the typed commands into a draft for the page:'],
+    [`    runbook import ${quoteWord(journal.path)} --to drafts`],
   ];
 }
 
@@ -108,8 +122,7 @@ function describeChanges(
   privateValues: PrivateValues,
 ): Paragraphs {
   const { plan, place, options } = request;
-  const entries = listChangesInEffect(journal);
-  if (entries.length === 0)
+  if (nameChangesInEffect(journal).length === 0)
     return listUndoneSteps(journal).length > 0 ? [['No change is in effect any more.']] : [];
   const program = createPageProgram({ ...plan, undoneSteps: allSteps(plan.runbook) });
   // The operator's own secrets are not lacking, because the undo asks for them.
@@ -117,13 +130,14 @@ function describeChanges(
   const changes = restoreChanges(plan, program, journal, recall);
   const steps = new Map(changes.map((change) => [change.at, program.findChange(change)]));
   const where = plan.target ? ` on \`${place}\`` : '';
+  const names = nameChangesInEffect(journal, (entry) => {
+    const change = changes.find((each) => each.at === entry.change?.at);
+    return options.rollback ? '' : describeLackOfUndo(steps.get(change?.at ?? -1), change);
+  });
   const list = [
-    `${count(entries.length, 'change')} ${entries.length === 1 ? 'is' : 'are'} in effect${where}:`,
-    ...entries.toReversed().map((entry) => {
-      const change = changes.find((each) => each.at === entry.change?.at);
-      const lack = options.rollback ? '' : describeLackOfUndo(steps.get(change?.at ?? -1), change);
-      return `• ${nameChange(entry)}${lack}`;
-    }),
+    `${count(names.length, 'change')} ${names.length === 1 ? 'is' : 'are'} in effect${where}:`,
+    ...names.toReversed().map((name) => `• ${name}`),
+    ...(listTypedChanges(journal).length > 0 ? [typedChanges] : []),
   ];
   if (options.rollback) return [list];
   const listUndos = (isOvertaken: boolean) =>

@@ -6,7 +6,7 @@ import type { ChatConfig } from '../../project/config/runbook-config.ts';
 import { safeLine } from '../../results/report/safe-lines.ts';
 import { chats, formatRequest, type Style } from '../../system/chat/chats.ts';
 import type { Journal } from '../log/journal.ts';
-import { listChangesInEffect, nameChange } from './journal/changes.ts';
+import { nameChangesInEffect } from './journal/changes.ts';
 import { describeOutcome } from './journal/outcome.ts';
 import { readProgress } from './journal/progress.ts';
 import type { LiveRequest } from './live-request.ts';
@@ -79,7 +79,7 @@ export class Announcer {
     const ofPeople = (await Promise.all(this.#ofPeople)).flat();
     if (this.#start === undefined) return ofPeople;
     const ofStart = await this.#start;
-    const changes = listChangesInEffect(this.#journal).toReversed().map(nameChange);
+    const changes = nameChangesInEffect(this.#journal).toReversed();
     const rest = changes.length > changesMax ? [`and ${changes.length - changesMax} more`] : [];
     const inEffect = [...changes.slice(0, changesMax), ...rest].join(', ') || 'none';
     const ofEnd = await this.#post((style) => [

@@ -2,8 +2,9 @@
 // obstacles. `run`, `guide` and `mcp` have no other way to a step's start.
 import { isUserError } from '../../errors.ts';
 import type { Leftover } from '../../model/leftover.ts';
+import type { PolicyDecision } from '../../model/policy.ts';
 import { isQuestion } from '../../model/question.ts';
-import { describeRefusal, findStepAhead, needsSecondPerson } from '../../run/consent.ts';
+import { decide, describeRefusal, findStepAhead, needsSecondPerson } from '../../run/consent.ts';
 import type { ReachedStep } from '../../run/step-controller.ts';
 import { createOverride } from '../log/holds/holds.ts';
 import {
@@ -122,23 +123,33 @@ export class Clearance {
     return undefined;
   }
 
-  #listObstacles({ file, step }: ReachedStep, circumstances: Circumstances): readonly Obstacle[] {
+  #listObstacles(
+    { file, step, isTyped }: ReachedStep,
+    circumstances: Circumstances,
+  ): readonly Obstacle[] {
     const replay = this.#parts.replay.read();
-    const cursor = replay.library.findStep(file, step.id)
-      ? replay.standAt(file, step)
-      : replay.cursor;
-    return assessStep(replay, { file, steps: [step], cursor }, circumstances);
+    const cursor =
+      !isTyped && replay.library.findStep(file, step.id)
+        ? replay.standAt(file, step)
+        : replay.cursor;
+    return assessStep(replay, { file, steps: [step], cursor, isTyped }, circumstances);
   }
 
   /** Teardown takes down what the run has set up, so it waits for no colleague. */
   async #consultPolicy(turn: ReachedStep): Promise<Ruling> {
     const { plan, lead } = this.#request;
-    const { step, phase } = turn;
-    const refused = await findStepAhead(turn, plan, 'refuse');
+    const { step, phase, isTyped } = turn;
+    // A typed command begins no procedure, so the steps ahead say nothing about it.
+    const find = async (decision: PolicyDecision) => {
+      if (!isTyped) return await findStepAhead(turn, plan, decision);
+      return decide(step, plan) === decision ? step : undefined;
+    };
+    const refused = await find('refuse');
     return {
       refusal: refused && describeRefusal(refused, plan, step, lead !== 'assistant'),
-      unconfirmed: await findStepAhead(turn, plan, 'confirm'),
-      needsSecondPerson: phase.kind === 'steps' && needsSecondPerson(step, plan),
+      unconfirmed: await find('confirm'),
+      needsSecondPerson:
+        (isTyped === true || phase.kind === 'steps') && needsSecondPerson(step, plan),
     };
   }
 

@@ -10,8 +10,10 @@ import { shortestSecret } from '../../model/parameter-value.ts';
 import { mayChange, type Plan } from '../../model/plan.ts';
 import type { Step } from '../../model/runbook.ts';
 import { classOf } from '../../model/step-class.ts';
+import { onlyReads } from '../../page/check/changes/only-reads.ts';
 import { safeLine } from '../../results/report/safe-lines.ts';
 import { describeRefusal, findRefusedStep } from '../../run/consent.ts';
+import type { ReachedStep } from '../../run/step-controller.ts';
 import { listPageSteps } from '../../run/values/injection-guard.ts';
 import type { EntryOf, Start, Witness } from '../log/entries.ts';
 import { describeAftermath, openLibrary } from './aftermath.ts';
@@ -35,7 +37,7 @@ import type { LiveRequest } from './live-request.ts';
 import { findLockHost } from './lock-host.ts';
 import { describeOpenRun } from './memory/describe-leftover.ts';
 import { RunMemory } from './memory/run-memory.ts';
-import { type ChangeVisit, makesChange, readSubject } from './memory/subject.ts';
+import { makesChange, readSubject } from './memory/subject.ts';
 import { RunLocks } from './run-locks.ts';
 import { Variables } from './variables.ts';
 import { witnessOf } from './witness.ts';
@@ -129,9 +131,9 @@ export class LiveRun {
       isLed: lead !== 'nobody',
       privateValues: options.fixture ? undefined : this.#privateValues,
       env: { ...request.env, ...plan.target?.env },
-      beforeChange: async ({ phase, step }) => {
+      beforeChange: async ({ phase, step, isTyped }) => {
         await locks?.acquire(phase.file);
-        if (mayChange(step, plan)) this.#announcer?.announceStart(step);
+        if (isTyped || mayChange(step, plan)) this.#announcer?.announceStart(step);
       },
       takeApproval: (visit) => this.approvals.take(visit),
     });
@@ -152,9 +154,10 @@ export class LiveRun {
    * Resolves to what an earlier run has left of this same change. The lock comes first, because a colleague who is still
    * at work has no end either, so this throws a `UserError` if one has the step's page.
    */
-  async #findLeftover(visit: ChangeVisit): Promise<Leftover | undefined> {
-    if (!makesChange(visit)) return undefined;
+  async #findLeftover(visit: ReachedStep): Promise<Leftover | undefined> {
     const { file } = visit.phase;
+    if (visit.isTyped && !onlyReads(visit.step)) await this.#locks?.acquire(file);
+    if (visit.isTyped || !makesChange(visit)) return undefined;
     if (file !== this.#request.plan.runbook.file) await this.#locks?.acquire(file);
     return await this.#memory.findLeftover(visit, await readSubject(visit, this.variables));
   }

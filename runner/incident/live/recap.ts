@@ -28,7 +28,7 @@ export function listRecapLines(journal: Journal, replay: Replay<PageLibrary>): r
     if (head === undefined) return [];
     const time = new Date(entry.at).toISOString().slice(5, 16).replace('T', ' ');
     const lines = [`  ${time}  ${safeLine(head)}`, ...rest.map((line) => `      ${line}`)];
-    return { lines, isStep: entry.kind === 'result' };
+    return { lines, isStep: entry.kind === 'result' || entry.kind === 'output' };
   });
   const hidden = items.filter(({ isStep }) => isStep).slice(0, -stepsMax);
   if (items.length === 0) return [];
@@ -50,6 +50,14 @@ function describeEntry(
       return [`Note of ${who}: ${entry.text}`];
     case 'refusal':
       return [`${entry.who} refused \`${entry.step}\`: ${entry.reason}`];
+    case 'command':
+      return [`${who} typed: ${entry.command}`];
+    case 'output':
+      return [
+        `\`${entry.name}\` ${verdicts[entry.outcome]}`,
+        ...excerpt(entry.output),
+        ...excerpt(entry.stderr),
+      ];
     case 'value':
       return entry.source === 'operator' ? [`${who} set ${entry.name}=${entry.value}`] : [];
     case 'result':

@@ -115,6 +115,13 @@ export class Variables {
     return [...this.#values].map(([name, value]) => `${name}=${this.shown(name, value)}`);
   }
 
+  /** Those that neither are a secret nor have one in them. */
+  listOpen(): Readonly<Record<string, string>> {
+    return Object.fromEntries(
+      [...this.#values].filter(([name, value]) => this.shown(name, value) === value),
+    );
+  }
+
   /** Those of the variables that are no secrets. */
   shownOf(names: readonly string[]): Readonly<Record<string, string>> {
     const known = [...this.#values].filter(

@@ -227,6 +227,33 @@ export const entrySchema = z.discriminatedUnion('kind', [
   z.object({ ...common, kind: z.literal('approval'), step: line, who: line }),
   /** A person who was asked to approve the step has said no. `subject` is a short hash of the step and its values. */
   z.object({ ...placed, kind: z.literal('refusal'), who: line, reason: line, subject: line }),
+  /** The operator has typed a command that is on no page, at this step of one. It is about to run. */
+  z.object({
+    ...placed,
+    kind: z.literal('command'),
+    /** It numbers the command, as in `command-1`. */
+    name: z.string().check(z.regex(/^command-\d+$/)),
+    command: z.string(),
+    /** The run's variables at that moment, without secrets. */
+    values: z.optional(values),
+    /** It is not known to only read. */
+    mayChange: flag,
+    place: ofRunner.place,
+    approval: z.optional(approvalSchema),
+    isFetched: flag,
+  }),
+  /** The typed command of this name has ended. */
+  z.object({
+    ...common,
+    kind: z.literal('output'),
+    name: line,
+    outcome: z.enum(['pass', 'fail']),
+    reason: z.optional(z.string()),
+    output: z.optional(z.string()),
+    stderr: z.optional(z.string()),
+    /** The working directory, if the command has entered another. */
+    directory: z.optional(z.string()),
+  }),
   /** It withdraws the last result. */
   z.object({ ...common, kind: z.literal('back') }),
   /** All that precedes it came from someone else: with `isFetched` from the target, or else from a link or a file. */

@@ -82,18 +82,7 @@ export function readFirstValues({ entries }: Pick<Journal, 'entries'>): Values {
 /** Returns the incident as a reader continues it, without masked values and without what only concerns the runner's shell. */
 export function toIncident(journal: Journal): Incident {
   const { at, file, alert } = journal.start;
-  const entries = nameLeads(journal).flatMap((entry): Entry | [] => {
-    if (entry.kind === 'value') return hasMask(entry.value) ? [] : entry;
-    if (entry.kind === 'resume') return { ...entry, witness: undefined };
-    if (entry.kind === 'copy')
-      return {
-        ...entry,
-        change: undefined,
-        place: undefined,
-        each: entry.each && pickKnown(entry.each),
-      };
-    return entry.kind === 'result' ? shareResult(entry) : entry;
-  });
+  const entries = nameLeads(journal).flatMap(shareEntry);
   return {
     format: 1,
     startedAt: at,
@@ -102,6 +91,21 @@ export function toIncident(journal: Journal): Incident {
     values: pickKnown(readFirstValues(journal)),
     entries,
   };
+}
+
+function shareEntry(entry: Entry): Entry | [] {
+  if (entry.kind === 'value') return hasMask(entry.value) ? [] : entry;
+  if (entry.kind === 'resume') return { ...entry, witness: undefined };
+  if (entry.kind === 'command') return { ...entry, values: undefined, place: undefined };
+  if (entry.kind === 'output') return { ...entry, directory: undefined };
+  if (entry.kind === 'copy')
+    return {
+      ...entry,
+      change: undefined,
+      place: undefined,
+      each: entry.each && pickKnown(entry.each),
+    };
+  return entry.kind === 'result' ? shareResult(entry) : entry;
 }
 
 function shareResult(entry: EntryOf<'result'>): Entry {

@@ -15,7 +15,8 @@ export async function encodeIncident(incident: SharedIncident): Promise<string> 
     if (encoded.length <= charactersWanted) break;
     const entries = incident.entries.map((entry) => ({
       ...entry,
-      command: undefined,
+      // No page has a typed command.
+      ...(entry.kind !== 'command' && { command: undefined }),
       ...(entry.kind === 'result' && entry.output && { output: shortenOutput(entry.output, most) }),
     }));
     encoded = await compressText(JSON.stringify({ ...incident, entries }));

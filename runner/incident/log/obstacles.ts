@@ -60,6 +60,8 @@ export interface Attempt {
   readonly file: string;
   readonly steps: readonly [Step, ...Step[]];
   readonly cursor: WalkCursor;
+  /** The operator has typed the step. It is on no way through a page, so no step holds it. */
+  readonly isTyped?: true | undefined;
 }
 
 /** Returns the obstacles in the order in which they must be removed. The step may start if there are none. */
@@ -70,7 +72,7 @@ export function assessStep(
 ): readonly Obstacle[] {
   const { file, steps, cursor } = attempt;
   const names = lacking.filter((name) => isIndispensable(history, attempt, name));
-  const holds = listHolds(history, file, steps, cursor);
+  const holds = attempt.isTyped ? [] : listHolds(history, file, steps, cursor);
   const obstacles: Obstacle[] = [];
   if (ruling.refusal !== undefined) obstacles.push({ kind: 'refusal', reason: ruling.refusal });
   if (names.length > 0) obstacles.push({ kind: 'value', names });

@@ -127,6 +127,8 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
       case 'name':
       case 'approval':
       case 'refusal':
+      case 'command':
+      case 'output':
         return;
       default:
         entry satisfies never;
@@ -342,7 +344,7 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
 
 /** It says something about people, and changes nothing about the steps. */
 function isRemark({ kind }: Entry): boolean {
-  return ['note', 'name', 'approval', 'refusal'].includes(kind);
+  return ['note', 'name', 'approval', 'refusal', 'command', 'output'].includes(kind);
 }
 
 function isOfRunner(entry: Entry): entry is LoggedVisit['entry'] & { readonly source: 'runner' } {

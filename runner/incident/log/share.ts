@@ -13,6 +13,8 @@ export function shareIncident({
   byEntry,
 }: Pick<Replay, 'incident' | 'byEntry'>): Incident {
   const entries = incident.entries.map((entry): Entry => {
+    // No line of a typed command's output has decided anything.
+    if (entry.kind === 'output') return { ...entry, output: undefined, stderr: undefined };
     if (entry.kind !== 'result' || entry.output === undefined) return entry;
     const visit = byEntry.get(entry);
     const output =

@@ -73,6 +73,10 @@ function describeEvent(entry: Exclude<Entry, StepEntry>, outcome: string | undef
       return `${quoteCode(entry.step)} was approved by ${quoteCode(entry.who)}, says the reader`;
     case 'refusal':
       return `${quoteCode(entry.who)} has refused ${quoteCode(entry.step)}: ${quoteCode(maskForms(entry.reason))}`;
+    case 'command':
+      return `Typed ${quoteCode(entry.name)} at ${quoteCode(entry.step)}, which is not on the page${describeWhere(entry)}${describeApproval(entry.approval)}${quoteBlock('bash', entry.command)}`;
+    case 'output':
+      return describeOutput(entry);
     case 'back':
       return 'Withdrew the last result';
     case 'import':
@@ -87,6 +91,12 @@ function describeResume({ mode, witness, despite }: EntryOf<'resume'>): string {
   const times = despite?.map(quoteCode).join(', ');
   const lack = times ? `. Went on without what others have done at ${times}` : '';
   return `${witness ? `${what}: ${nameWitness(witness)}` : what}${lack}`;
+}
+
+function describeOutput({ name, outcome, reason, output, stderr }: EntryOf<'output'>): string {
+  const verdict = outcome === 'pass' ? 'done' : `failed. ${quoteCode(reason ?? '')}`;
+  const errors = quoteBlock('text', stderr);
+  return `${quoteCode(name)}: ${verdict}${quoteBlock('text', output)}${errors && `\n  Standard error:${errors}`}`;
 }
 
 function describeClose({ how, step, early }: EntryOf<'close'>): string {
@@ -119,7 +129,7 @@ function describeStep(entry: StepEntry, facts: StepFacts, previous: Entry | unde
   ].join('');
 }
 
-function describeWhere({ place = {} }: EntryOf<'copy'>): string {
+function describeWhere({ place = {} }: EntryOf<'copy' | 'command'>): string {
   return Object.keys(place).length > 0 ? ` with ${listValues(place)}` : '';
 }
 

@@ -11,3 +11,8 @@ export function shortenOutput(text: string): string {
   const tail = text.slice(text.length - keptEnd);
   return `${head}\n… ${left} characters left out …\n${tail}`.toWellFormed();
 }
+
+/** Returns whether this is the line that `shortenOutput` has put in the place of what it left out. */
+export function isOmission(line: string): boolean {
+  return /^… \d+ characters left out …$/.test(line);
+}

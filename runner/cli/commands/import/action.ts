@@ -6,6 +6,7 @@ import {
   type Imported,
   importFile,
   importFolder,
+  importJournal,
   listLeftOut,
   read,
   refuseToOverwrite,
@@ -39,15 +40,18 @@ export async function importCommand(
     );
   const { config, folder } = await loadConfig(undefined, io.cwd);
   const rules = readAlertRules(config.alerts, folder);
-  const all = paths.flatMap((path) =>
-    folders.includes(path)
-      ? importFolder(path, to ?? '.', rules, io.cwd)
-      : importFile(path, rules, io.cwd),
-  );
+  const all = paths.flatMap((path) => {
+    if (folders.includes(path)) return importFolder(path, to ?? '.', rules, io.cwd);
+    return isJournal(path) ? importJournal(path, io) : importFile(path, rules, io.cwd);
+  });
   const hidden = folders.flatMap((each) => listLeftOut(each, io.cwd));
   if (to === undefined) await printPages(all, io);
   else await writePages(all, hidden, to, folders.length === 0 && all.length <= mostFiles, io);
   return exitCodes.pass;
+}
+
+function isJournal(path: string): boolean {
+  return path.endsWith('.jsonl');
 }
 
 async function printPages(all: readonly Imported[], io: Io): Promise<void> {
@@ -130,6 +134,8 @@ function summarizeFiles(all: readonly Imported[], leftOut: readonly string[]): s
 }
 
 function describeNextSteps(all: readonly Imported[], to: string): string {
+  if (all.every(({ file }) => isJournal(file)))
+    return '\nnext: runbook explain learn-from-an-incident  says how a draft becomes a tested page\n';
   const advice = all.some(({ steps }) => steps > 0)
     ? 'next: runbook explain existing-runbooks  says how to adopt a page\n'
     : '';

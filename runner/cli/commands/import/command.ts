@@ -8,7 +8,7 @@ export function addImport(program: Command, io: Io, onExit: OnExit): void {
   program
     .command('import')
     .description(
-      'convert cram and prysk tests (`.t`), Markdown for scrut or runme, and pages with shell blocks to runbooks',
+      'convert cram and prysk tests (`.t`), Markdown for scrut or runme, and pages with shell blocks to runbooks, or the typed commands of a journal (`.jsonl`) to a draft',
     )
     .argument('<file...>', 'files or folders to convert; they are not changed')
     .option('--to <folder>', 'write the pages to this folder (default: print a single page)')
@@ -18,6 +18,7 @@ export function addImport(program: Command, io: Io, onExit: OnExit): void {
         ['runbook import test/login.t > docs/login.md', 'one file'],
         ['runbook import test/*.t --to docs/imported', 'several'],
         ['runbook import wiki --to docs', 'a collection, with its folders'],
+        ['runbook import .runbook/journal/RUN.jsonl --to drafts', 'what was typed in an incident'],
       ]),
     )
     .action(async (files: string[], options: ImportOptions) => {

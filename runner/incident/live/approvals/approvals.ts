@@ -5,6 +5,7 @@ import type { Step } from '../../../model/runbook.ts';
 import { describeClass, isChange } from '../../../model/step-class.ts';
 import { localTarget } from '../../../project/config/targets.ts';
 import { needsSecondPerson } from '../../../run/consent.ts';
+import type { ReachedStep } from '../../../run/step-controller.ts';
 import type { StepVisit } from '../../../run/visit.ts';
 import { quoteWord } from '../../log/command.ts';
 import type { Approval } from '../../log/entries.ts';
@@ -122,7 +123,7 @@ export class Approvals {
 
   /** Replaces the open request. Once the step has its consent, it asks for a second person, and tells the chat. */
   async ask(
-    visit: StepVisit,
+    visit: ReachedStep,
     briefing: Briefing,
     more: Pick<ApprovalRequest, 'choices' | 'cautions' | 'recap'>,
   ): Promise<OpenRequest> {
@@ -250,12 +251,13 @@ export class Approvals {
   }
 
   #describe(
-    { step, phase: { file }, elements }: StepVisit,
+    { step, phase: { file }, elements, isTyped }: ReachedStep,
     briefing: Briefing,
   ): Omit<ApprovalRequest, 'cautions' | 'recap'> {
     const { plan } = this.#request;
     const { variables } = this.#parts;
     const { values, directory, place, above, warnings } = briefing;
+    const code = step.isByHand ? fillIn(step.code, values) : step.code;
     const each = Object.entries(elements).map(([name, one]) => [name, variables.shown(name, one)]);
     return {
       who: this.operator,
@@ -265,7 +267,7 @@ export class Approvals {
       step: step.id,
       class: describeClass(step),
       target: plan.target?.name ?? localTarget,
-      code: variables.masker.maskKnown(step.isByHand ? fillIn(step.code, values) : step.code),
+      code: isTyped ? variables.masker.mask(code) : variables.masker.maskKnown(code),
       byHand: step.isByHand,
       values: {
         ...variables.shownOf(Object.keys(plan.parameters)),
@@ -276,7 +278,9 @@ export class Approvals {
       place,
       above,
       warnings,
-      warning: step.warning,
+      warning: isTyped
+        ? 'This command is not on the page. The operator has typed it.'
+        : step.warning,
       undo: step.undo ? { code: variables.masker.maskKnown(step.undo.code) } : describeLack(step),
     };
   }

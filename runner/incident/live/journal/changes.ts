@@ -2,8 +2,10 @@
 
 import type { Entry } from '../../log/entries.ts';
 import type { Journal } from '../../log/journal.ts';
+import { quoteCode } from '../../log/timeline.ts';
 import { nameOf } from '../../screens/step-place.ts';
 import { listStepEntries, type StepEntry } from './step-entries.ts';
+import { listTypedChanges, type TypedCommand } from './typed-commands.ts';
 
 /** Returns the last entry of each change that is not undone, oldest first. A change that has only begun counts. */
 export function listChangesInEffect(journal: Journal): readonly StepEntry[] {
@@ -16,11 +18,35 @@ export function listChangesInEffect(journal: Journal): readonly StepEntry[] {
 }
 
 /** Returns the name of a change, and says so if it may be only half made. */
-export function nameChange(entry: StepEntry): string {
+function nameChange(entry: StepEntry): string {
   const name = `\`${nameOf(entry)}\``;
   if (entry.kind === 'copy') return `${name} (begun, with an unknown result)`;
   return entry.outcome === 'pass' && !entry.isNote ? name : `${name} (begun, but did not succeed)`;
 }
+
+/** Returns the names of all changes in effect, also of typed commands, oldest first. `describe` completes that of a step. */
+export function nameChangesInEffect(
+  journal: Journal,
+  describe: (entry: StepEntry) => string = () => '',
+): readonly string[] {
+  const all = [
+    ...listChangesInEffect(journal).map((entry) => ({
+      at: entry.at,
+      name: nameChange(entry) + describe(entry),
+    })),
+    ...listTypedChanges(journal).map((typed) => ({ at: typed.at, name: nameTypedChange(typed) })),
+  ];
+  return all.toSorted((one, other) => one.at.localeCompare(other.at)).map(({ name }) => name);
+}
+
+function nameTypedChange({ name, command, result }: TypedCommand): string {
+  const shown =
+    command.length > shownCharacters ? `${command.slice(0, shownCharacters)}…` : command;
+  const doubt = result?.outcome === 'pass' ? '' : ', which did not succeed';
+  return `\`${name}\` (typed: ${quoteCode(shown)}${doubt})`;
+}
+
+const shownCharacters = 100;
 
 /** Returns the steps whose change has been undone, and not made again. */
 export function listUndoneSteps(journal: Journal): readonly string[] {

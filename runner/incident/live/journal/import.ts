@@ -94,6 +94,12 @@ function listAdded(own: StoredJournal, entries: readonly Entry[]): readonly Entr
   );
 }
 
+function distrustEvent(entry: Entry): Entry {
+  if (entry.kind === 'command') return { ...entry, isFetched: true };
+  if (entry.kind === 'output') return { ...entry, directory: undefined };
+  return entry.kind === 'resume' ? { ...entry, witness: undefined } : entry;
+}
+
 /** Adds to a reader's entries what the runner would have written, and keeps only values that the pages declare. */
 class Translation {
   readonly #replay: Replay<PageLibrary>;
@@ -107,8 +113,7 @@ class Translation {
     const { incident, library, byEntry } = this.#replay;
     return incident.entries.flatMap((entry): Entry | [] => {
       if (entry.kind === 'value') return library.names.has(entry.name) ? entry : [];
-      if (entry.kind === 'resume') return { ...entry, witness: undefined };
-      if (entry.kind !== 'copy' && entry.kind !== 'result') return entry;
+      if (entry.kind !== 'copy' && entry.kind !== 'result') return distrustEvent(entry);
       const visit = byEntry.get(entry);
       return visit ? this.#translate(visit) : [];
     });
@@ -124,6 +129,8 @@ class Translation {
       routed: isRouted || undefined,
       // Whoever has made a link must not choose where an undo acts.
       place: undefined,
+      ...(entry.kind === 'copy' &&
+        entry.approval && { approval: { ...entry.approval, lifts: undefined } }),
       ...this.#describeChange(visit),
     } as const;
     if (entry.kind === 'copy') return { ...entry, ...facts };

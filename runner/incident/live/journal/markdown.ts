@@ -13,13 +13,13 @@ import {
   writeTimeline,
 } from '../../log/timeline.ts';
 import { nameOf } from '../../screens/step-place.ts';
-import { listChangesInEffect, nameChange } from './changes.ts';
+import { nameChangesInEffect } from './changes.ts';
 import { describeOutcome } from './outcome.ts';
 
 export function journalMarkdown(journal: Journal): string {
   const { start, entries } = journal;
   const { witness } = start;
-  const changes = listChangesInEffect(journal).map(nameChange);
+  const changes = nameChangesInEffect(journal);
   const began = start.rollback ? 'Started Rollback' : 'Started';
   const lines = [
     `# ${oneLine(start.title)}`,

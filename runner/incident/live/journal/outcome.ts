@@ -2,7 +2,7 @@
 
 import { count } from '../../../results/report/format-time.ts';
 import type { Journal } from '../../log/journal.ts';
-import { listChangesInEffect, listUndoneSteps, splitUndoRuns } from './changes.ts';
+import { listUndoneSteps, nameChangesInEffect, splitUndoRuns } from './changes.ts';
 import { readStepStatuses } from './step-history.ts';
 
 export function describeOutcome(journal: Journal): string {
@@ -15,7 +15,7 @@ export function describeOutcome(journal: Journal): string {
   const end = describeEnd(forward) ?? open;
   const undone = listUndoneSteps(journal).length;
   if (undone === 0) return end;
-  const left = listChangesInEffect(journal).length;
+  const left = nameChangesInEffect(journal).length;
   return left === 0
     ? `${end}; all changes were undone`
     : `${end}; ${count(undone, 'change')} undone, ${left} in effect`;

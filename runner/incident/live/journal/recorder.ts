@@ -7,6 +7,7 @@ import { stepKey } from '../../../model/route.ts';
 import type { Step } from '../../../model/runbook.ts';
 import { classOf } from '../../../model/step-class.ts';
 import { assignedNames } from '../../../model/step-variables.ts';
+import { onlyReads } from '../../../page/check/changes/only-reads.ts';
 import type { Halt } from '../../../plan/walk/draft.ts';
 import { mapBindings } from '../../../plan/walk/map-values.ts';
 import type { Destination } from '../../../plan/walk/seek.ts';
@@ -31,7 +32,7 @@ export interface RecorderParts extends UndoValuePlaces {
   readonly isLed: boolean;
   readonly memory: Pick<RunMemory, 'markChange' | 'markResult'>;
   /** Is awaited before each step that may change something, and throws if it must not begin. */
-  readonly beforeChange: (visit: StepVisit) => Promise<void>;
+  readonly beforeChange: (visit: ReachedStep) => Promise<void>;
   /** Uses up the approvals of a step that is about to run. */
   readonly takeApproval: (visit: StepVisit) => Promise<Approval | undefined>;
 }
@@ -44,6 +45,8 @@ export class JournalRecorder implements Recorder {
   early: EarlyEnd | undefined;
   /** The row that has ended them, if one has. */
   stopRow: DecisionRow | undefined;
+  /** The page that has that step. */
+  stopFile: string | undefined;
   /** Whether an entry of Teardown could not be written. */
   lacksTeardown = false;
 
@@ -83,6 +86,47 @@ export class JournalRecorder implements Recorder {
     return ran;
   }
 
+  /** `at` is the step of the page at which the run stands, unless its steps have ended. */
+  async runTyped(
+    turn: ReachedStep,
+    at: StepVisit | undefined,
+    execute: () => Promise<RanStep>,
+  ): Promise<RanStep> {
+    const { journal, variables, briefer, beforeChange, takeApproval } = this.#parts;
+    const { masker } = variables;
+    const { step } = turn;
+    const approval = await takeApproval(turn);
+    const mayChange = !onlyReads(step) || undefined;
+    if (mayChange) await beforeChange(turn);
+    journal.write({
+      kind: 'command',
+      name: step.id,
+      file: at?.file ?? this.stopFile ?? turn.file,
+      step: at?.step.id ?? this.early?.step ?? '',
+      command: masker.mask(step.code),
+      values: { ...variables.listOpen(), ...this.#show(turn.elements) },
+      mayChange,
+      place: (await briefer.places.prepare(turn)).place,
+      approval,
+    });
+    const ran = await execute();
+    const { report, changed } = ran;
+    journal.write({
+      kind: 'output',
+      name: step.id,
+      outcome: report.outcome === 'pass' ? 'pass' : 'fail',
+      reason: report.reason && masker.mask(report.reason),
+      output: shortenOutput(masker.mask(report.stdout ?? '')),
+      stderr: shortenOutput(masker.mask(report.stderr ?? '')),
+      directory: changed?.directory && masker.mask(changed.directory),
+    });
+    // A resumed run must go on with what the command has made of the page's variables.
+    for (const [name, value] of changed?.variables ?? [])
+      if (value !== undefined && variables.has(name)) variables.note(name, value, 'operator');
+    briefer.noteRun(step, ran);
+    return ran;
+  }
+
   /** The run goes on although the step has not run, or has not passed. */
   pass(visit: StepVisit, { reason, row, request, captured = {} }: Passing): void {
     const { variables, isLed } = this.#parts;
@@ -116,10 +160,11 @@ export class JournalRecorder implements Recorder {
     this.#parts.journal.write({ kind: 'jump', file, step, changesAnswer: true });
   }
 
-  readonly halt = ({ kind, reason, step, row }: Halt): void => {
+  readonly halt = ({ kind, reason, file, step, row }: Halt): void => {
     if (this.early !== undefined) return;
     this.early = { kind, step: step.id, reason: this.#parts.variables.masker.mask(reason) };
     this.stopRow = row;
+    this.stopFile = file;
   };
 
   /** Notes that a background step has failed after it was recorded as passed. Returns false if it is none of this run's pages. */

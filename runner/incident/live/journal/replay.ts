@@ -49,9 +49,14 @@ export function readSavedShell(pages: PageLibrary, journal: Journal): SavedShell
       variables: pickNames((value) => value === withheld),
       functions: [...new Set(results.flatMap(({ shell }) => shell?.functions ?? []))],
     },
-    directory: results.findLast(({ shell }) => shell?.directory)?.shell?.directory,
+    directory: journal.entries.map(readDirectory).findLast(Boolean),
     environment: Object.assign({}, ...results.map(({ environment }) => environment)),
   };
+}
+
+function readDirectory(entry: Entry): string | undefined {
+  if (entry.kind === 'output') return entry.directory;
+  return entry.kind === 'result' ? entry.shell?.directory : undefined;
 }
 
 /** Returns the page's own values, in place of those of the loop, the linked page or the undo in which the walk stands. */
