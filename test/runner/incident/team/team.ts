@@ -54,6 +54,7 @@ export async function openTeam(body: string, { facts, target, config }: Setting 
       listShared()
         .map((name) => name + readFileSync(join(locks, name), 'utf8'))
         .join('\n'),
+    effectsFile: env.EFFECTS,
     effects: () => readIfThere(env.EFFECTS)?.trimEnd().split('\n') ?? [],
     postMortem: async (who: Name) =>
       (await runCli(folders[who], ['journal', journalPath(folders[who])])).stdout,
