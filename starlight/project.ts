@@ -29,6 +29,8 @@ export interface Project extends AddressStyle {
   readonly hasExamples: boolean;
   /** After how many days a runbook is due for a review. Undefined: never. */
   readonly reviewIntervalDays: number | undefined;
+  /** The address at which readers report a problem with a step. */
+  readonly reportProblem: string | undefined;
   readonly locales: Locales;
   /** With the base and the locales that the site really has. */
   readonly layout: SiteLayout;
@@ -77,6 +79,7 @@ export async function readProject(
     clients: config.clients,
     hasExamples: config.site?.examples === true,
     reviewIntervalDays: config.reviewIntervalDays,
+    reportProblem: config.reportProblem,
     base,
     isFileFormat,
     trailingSlash: astro.trailingSlash,

@@ -28,6 +28,7 @@ export type Transition =
 
 /** Another page that a decision leads to. */
 export interface LinkedPage {
+  readonly owner?: string;
   readonly title: string;
   readonly sha256: string;
   readonly digest?: string | undefined;

@@ -51,6 +51,7 @@ function describeLinked(page: Runbook): LinkedPage {
   return {
     title,
     sha256,
+    ...(runbook?.owner !== undefined && { owner: runbook.owner }),
     digest,
     parameters,
     setup: listSteps(page, 'setup'),

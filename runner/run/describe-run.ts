@@ -17,6 +17,8 @@ export function describeRun(
   const linked = reached.map(([other, page]) => [other, page.sha256]);
   const digests = [[file, runbook.digest], ...reached.map(([other, page]) => [other, page.digest])];
   const { alert, ends = 'mended', accepts, source } = scenario?.facts ?? {};
+  const failed = steps.find(({ outcome }) => outcome === 'fail' || outcome === 'error');
+  const owner = route?.pages[failed?.file ?? '']?.owner ?? runbook.runbook?.owner;
   return {
     file,
     ...(scenario && {
@@ -32,6 +34,7 @@ export function describeRun(
     ...(linked.length > 0 && { linked: Object.fromEntries(linked) }),
     ...(runbook.digest && { digests: Object.fromEntries(digests) }),
     title,
+    ...(owner !== undefined && { owner }),
     sha256,
     ...(unmarkedBlocks && { unmarkedBlocks }),
   };

@@ -26,6 +26,7 @@ export const stepLabels = {
   'step.skipped': 'not run by the runner: {{reason}}',
   'step.details': 'Details',
   'step.id': 'Step',
+  'step.reportProblem': 'Report a problem with this step',
   'step.copyForShell': 'Copy for a shell',
   'step.copyForPsql': 'Copy for psql',
   'step.shellForm': 'For a shell, this is copied:',

@@ -57,6 +57,7 @@ export async function addRemarkPlugins(
   const { isFileFormat, trailingSlash } = project;
   const steps = {
     clients: project.clients,
+    reportProblem: project.reportProblem,
     escalation: escalation && formatLink(project, escalation),
   };
   processor.options.remarkPlugins.push(

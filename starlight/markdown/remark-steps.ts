@@ -30,10 +30,11 @@ import { rowValuesToKeep, valuesToKeep } from './values-to-keep.ts';
 interface StepOptions {
   readonly escalation?: string | undefined;
   readonly clients?: Clients | undefined;
+  readonly reportProblem?: string | undefined;
 }
 
 /** Wraps each command and its expectations in a group with the anchor `step-<id>`. */
-export function remarkSteps({ escalation, clients }: StepOptions = {}) {
+export function remarkSteps({ escalation, clients, reportProblem }: StepOptions = {}) {
   return (tree: Root, file: VFile): void => {
     const page = readPage(file, clients);
     if (page === undefined) return;
@@ -58,7 +59,7 @@ export function remarkSteps({ escalation, clients }: StepOptions = {}) {
       if (change?.undo) {
         const own = takeExpectations(parent, index, change.undo, page.linesBefore);
         const group = toGroup(
-          { steps: [change.undo], node, ...own, captures: [], page: page.runbook },
+          { steps: [change.undo], node, ...own, captures: [], page: page.runbook, reportProblem },
           t,
         );
         parent.children.splice(index, 1, foldUndo(change, group, t));
@@ -78,7 +79,7 @@ export function remarkSteps({ escalation, clients }: StepOptions = {}) {
       const warning = first.warning === undefined ? undefined : parent.children[index - 1];
       const start = warning === undefined ? index : index - 1;
       const group = toGroup(
-        { steps, node, ...own, captures, rowCaptures, warning, page: page.runbook },
+        { steps, node, ...own, captures, rowCaptures, warning, page: page.runbook, reportProblem },
         t,
       );
       parent.children.splice(start, index - start + 1, group);

@@ -16,6 +16,7 @@ import { container } from './container.ts';
 import { expectationCaption } from './expectation-caption.ts';
 import { type SqlButtons, type StepFence, toFenceMeta } from './fence-meta.ts';
 import { fillMarkup } from './markup.ts';
+import { problemLink } from './problem-link.ts';
 import { stepDetails, stepHeader } from './step-header.ts';
 
 type BlockExpectation = Extract<Step['expectations'][number], { source: string; stream: string }>;
@@ -34,11 +35,23 @@ export interface StepBlock {
   /** The callout directly above the step. */
   readonly warning?: RootContent | undefined;
   readonly page: Runbook;
+  /** The address at which readers report a problem, with `{page}` and `{step}`. */
+  readonly reportProblem?: string | undefined;
 }
 
 /** The anchor of a step is `step-<id>`. For a transcript, the details contain the anchors of the other steps. */
 export function toGroup(
-  { steps, node, expectations, paragraphs, captures, rowCaptures = [], warning, page }: StepBlock,
+  {
+    steps,
+    node,
+    expectations,
+    paragraphs,
+    captures,
+    rowCaptures = [],
+    warning,
+    page,
+    reportProblem,
+  }: StepBlock,
   t: StepText,
 ): RootContent {
   const [first] = steps;
@@ -55,6 +68,7 @@ export function toGroup(
   const html = (value: string): RootContent => ({ type: 'html', value });
   const ids = steps.map(({ id }) => id);
   const { client, opening, closing } = describeDialect({ ...first, code });
+  const problem = problemLink(reportProblem, { page: page.file, step: stepId }, t);
   const properties = {
     className: ['step'],
     id: `step-${stepId}`,
@@ -79,7 +93,7 @@ export function toGroup(
     ...(rowCaptures.length === 0 ? [] : [html(keepNote('step.keepRow', rowCaptures, t))]),
     html(
       `<details class="step-details not-content"><summary data-pagefind-ignore>${escapeHtml(t('step.details'))}</summary>` +
-        `<div data-pagefind-ignore>${stepDetails(steps, t)}${first.sql ? shellForm(t) : ''}${changesSlot(stepId)}</div>`,
+        `<div data-pagefind-ignore>${stepDetails(steps, t)}${first.sql ? shellForm(t) : ''}${changesSlot(stepId)}${problem}</div>`,
     ),
     ...matchers,
     html('</details>'),

@@ -1,15 +1,15 @@
 // Tells the team's chat when a live run begins to change its target, and when that run ends. A chat that does not answer
 // never holds up a step.
-import { isUserError } from '../../errors.ts';
 import type { Step } from '../../model/runbook.ts';
 import type { ChatConfig } from '../../project/config/runbook-config.ts';
 import { safeLine } from '../../results/report/safe-lines.ts';
-import { chats, formatRequest, type Style } from '../../system/chat/chats.ts';
+import type { Style } from '../../system/chat/chats.ts';
 import type { Journal } from '../log/journal.ts';
 import { nameChangesInEffect } from './journal/changes.ts';
 import { describeOutcome } from './journal/outcome.ts';
 import { readProgress } from './journal/progress.ts';
 import type { LiveRequest } from './live-request.ts';
+import { postToChat } from './post-to-chat.ts';
 
 /** A message names this many changes, and counts the others. */
 const changesMax = 10;
@@ -100,21 +100,7 @@ export class Announcer {
     return `${person} ${verb} ${bold(prose(safeLine(title)))} on ${quote(target)}.`;
   }
 
-  async #post(write: (style: Style) => readonly string[]): Promise<string | undefined> {
-    const [{ openWebhook }, { postMessage }] = await Promise.all([
-      import('../../system/chat/webhook.ts'),
-      import('../../system/chat/post.ts'),
-    ]);
-    const { folder } = this.#request.opened.settings;
-    try {
-      const { webhook: given, format: stated } = this.#chat;
-      const { format, ...webhook } = openWebhook(given, stated, 'chat.webhook', folder);
-      const { style, mostCharacters } = chats[format];
-      const text = write(style).join('\n').slice(0, mostCharacters);
-      return (await postMessage(webhook, formatRequest({ text }, format)))?.reason;
-    } catch (error) {
-      if (isUserError(error)) return error.message;
-      throw error;
-    }
+  #post(write: (style: Style) => readonly string[]): Promise<string | undefined> {
+    return postToChat(this.#chat, this.#request.opened.settings.folder, write);
   }
 }

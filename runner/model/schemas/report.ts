@@ -260,6 +260,10 @@ export const runbookReportSchema = z.object({
     )
     .exactOptional(),
   title: z.string(),
+  owner: z
+    .string()
+    .describe("The page's `owner`, or that of the linked page on which the run has failed.")
+    .exactOptional(),
   sha256: z
     .string()
     .regex(/^[0-9a-f]{64}$/)

@@ -436,7 +436,17 @@ const keys = z.strictObject({
     .exactOptional(),
   chat: chatSchema
     .describe(
-      'The chat that is told when a run on a target begins to change it, and when that run ends. Default: none.',
+      'The chat that is told when a run on a target begins to change it, when that run ends, and when a scheduled job finds a page broken or recovered. Default: none.',
+    )
+    .exactOptional(),
+  reportProblem: z
+    .string()
+    .regex(
+      /^(?=.*\{page\})(?=.*\{step\})(?:https?:\/\/|mailto:)\S+$/,
+      'expected an address with `{page}` and `{step}`, such as `https://git.example/issues/new?title={page}+{step}`',
+    )
+    .describe(
+      'An address with `{page}` and `{step}`. On the site, each step has a link to it that reports a problem. Default: none.',
     )
     .exactOptional(),
   defaultTarget: z

@@ -21,7 +21,7 @@ export interface ReportedCase {
   readonly durationMs: number;
   /** One line; empty for a case that passed. */
   readonly message: string;
-  /** Place, command, message and difference, on several lines. Empty for cases that passed or were skipped. */
+  /** Owner, place, command, message and difference, on several lines. Empty for cases that passed or were skipped. */
   readonly details: string;
   /** Absent for a failure outside of steps. */
   readonly step?: StepReport;
@@ -30,6 +30,15 @@ export interface ReportedCase {
 }
 
 export function reportedCases(runbook: RunbookReport): readonly ReportedCase[] {
+  const { owner } = runbook;
+  return listCases(runbook).map((found) =>
+    owner === undefined || found.details === ''
+      ? found
+      : { ...found, details: `Owner: ${safeLine(owner)}\n${found.details}` },
+  );
+}
+
+function listCases(runbook: RunbookReport): readonly ReportedCase[] {
   const taken = new Set<string>();
   const unique = (name: string): string => {
     let free = name;

@@ -78,6 +78,7 @@ export function formatSummary(
     ...(isBrief ? [] : formatLongest(report, paint)),
     ...(facts.length === 0 ? [] : [dim(`  ${safeLine(facts.join(', '))}`)]),
     ...formatRecap(report, paint, width),
+    ...list('owner', formatOwners(report, paint)),
     ...list('repeat', repeatCommands(report)),
     ...nextSteps(report).flatMap((line) => ['', ...wrapText(`next: ${line}`, width, 6).map(dim)]),
   ].join('\n');
@@ -107,6 +108,16 @@ function formatLedger(report: RunReport, paint: Colors): string {
   const text = counts.length === 0 ? 'nothing ran' : counts.join(', ');
   const sign = onlyWaits(report) ? yellow(waitMark) : mark(outcome, paint);
   return `${sign} ${bold(text)}  ${dim(`${scope}, ${formatTime(durationMs)}`)}`;
+}
+
+/** Names who keeps each page right that has not passed. */
+function formatOwners({ runbooks }: RunReport, { cyan }: Colors): readonly string[] {
+  const lines = runbooks.flatMap(({ file, outcome, owner }) =>
+    owner === undefined || outcome === 'pass' || outcome === 'skip'
+      ? []
+      : `${cyan(safeLine(file))}  ${safeLine(owner)}`,
+  );
+  return [...new Set(lines)];
 }
 
 function formatSkipped({ skipReasons }: RunReport): readonly string[] {

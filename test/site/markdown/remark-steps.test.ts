@@ -21,12 +21,12 @@ interface Group {
 }
 
 /** As Astro does: the plugin gets the body without front matter. */
-function groups(): readonly Group[] {
+function groups(options: Parameters<typeof remarkSteps>[0] = {}): readonly Group[] {
   const body = readFileSync(path, 'utf8')
     .replace(/^---\n[\s\S]*?\n---\n/, '')
     .trim();
   const tree = unified().use(remarkParse).parse(body);
-  remarkSteps()(tree as Root, new VFile({ path, value: body }));
+  remarkSteps(options)(tree as Root, new VFile({ path, value: body }));
   return tree.children.filter(
     (child) => (child.type as string) === 'runbookStep',
   ) as unknown as Group[];
@@ -115,4 +115,15 @@ test('a sentence above a sample stays between the command and its output', async
   const { children } = tree.children[0] as unknown as Group;
   const kinds = children.map(({ type }) => type).filter((type) => type !== 'html');
   expect(kinds).toEqual(['code', 'paragraph', 'code']);
+});
+
+test('with an address, each step has a link that reports a problem, and that sends no referrer', () => {
+  const reportProblem = 'https://git.example/new?title={page}&body={step}';
+  const links = groups({ reportProblem }).map(({ children, data }) => {
+    const step = data.hProperties.id.replace('step-', '');
+    const link = `every-kind.md.txt&amp;body=${step}" target="_blank" rel="noreferrer"`;
+    return children.some((child) => 'value' in child && child.value.includes(link));
+  });
+  expect(new Set(links)).toEqual(new Set([true]));
+  expect(JSON.stringify(groups())).not.toContain('step-problem');
 });

@@ -26,6 +26,7 @@ import type { ReporterChoice } from '../../../results/files/reporter-option.ts';
 import type { JudgedTest } from '../../../results/record/judge.ts';
 import { exitCodes, judgeRun } from '../../../system/exit-code.ts';
 import { type Io, isLive } from '../../../system/io.ts';
+import { isScheduledJob } from '../../../system/scheduled.ts';
 
 export interface RunCommandOptions extends PrepareOptions, ReportingOptions {
   /** Default 1. */
@@ -40,6 +41,7 @@ export interface RunCommandOptions extends PrepareOptions, ReportingOptions {
   readonly fresh?: boolean;
   readonly acceptEnds?: boolean;
   readonly readOnly?: boolean;
+  readonly scheduled?: boolean;
   /** The commit or branch since which changes count. */
   readonly changed?: string;
   /** In milliseconds. */
@@ -71,6 +73,7 @@ export async function runCommand(
   const report = await chooseAndRun(prepared, choices, options, io);
   if (acceptEnds && prepared.plans.every(({ target }) => target === undefined))
     await acceptEndsOf(report, prepared, io);
+  await announce(report, prepared, options, io);
   // `--failed` uses the last run of whole pages.
   if (options.step === undefined) await keepLastRun(report, io);
   if (report.outcome === 'skip' && report.totals.runbooks === 0 && !report.changed) {
@@ -82,6 +85,19 @@ export async function runCommand(
   // Everything else holds: what is wrong are pages, not the system.
   const isOnlyPages = prepared.wrong.length > 0 && report.totals.errored === 0;
   return code === exitCodes.error && isOnlyPages ? exitCodes.usage : code;
+}
+
+/** A live run has told the chat itself, and a part of a page says nothing about the whole. */
+async function announce(
+  report: RunReport,
+  { opened }: PreparedRuns,
+  { scheduled, step }: RunCommandOptions,
+  io: Io,
+): Promise<void> {
+  const isWholeTest = report.target === undefined && step === undefined && !io.signal.aborted;
+  if (!isWholeTest || !(scheduled || isScheduledJob(io.env))) return;
+  const { tellOwners } = await import('../../../incident/check/tell-owners.ts');
+  await tellOwners(report.runbooks, opened.settings, undefined, io);
 }
 
 async function chooseAndRun(

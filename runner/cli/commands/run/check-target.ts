@@ -2,10 +2,13 @@
 import { relative, resolve } from 'node:path';
 import { Engine } from '../../../engine/engine.ts';
 import { UserError } from '../../../errors.ts';
+import { amendPageReport, amendRunReport } from '../../../incident/check/amend-report.ts';
 import { judgeTogether, PageCheck } from '../../../incident/check/page-check.ts';
 import { planCheck } from '../../../incident/check/plan-check.ts';
+import { tellOwners } from '../../../incident/check/tell-owners.ts';
 import type { RunEvent } from '../../../model/event.ts';
 import { allSteps } from '../../../model/outline.ts';
+import type { RunbookReport } from '../../../model/report.ts';
 import { digestSteps } from '../../../page/digests.ts';
 import { resolveTarget } from '../../../project/config/targets.ts';
 import { type OpenedPages, openPages, tagsOf } from '../../../project/pages/open-pages.ts';
@@ -13,7 +16,7 @@ import { select, skipTagFilter, tagFilter } from '../../../project/pages/select.
 import { refusePages } from '../../../project/runs/prepare-runs.ts';
 import { refuseUndeclared } from '../../../project/runs/refuse-runs.ts';
 import { findRunbooks, planningOptions } from '../../../project/runs/select-runs.ts';
-import { splitWrongPages } from '../../../project/runs/wrong-pages.ts';
+import { splitWrongPages, type WrongPage } from '../../../project/runs/wrong-pages.ts';
 import { addToLocalChecks, localChecksFile } from '../../../results/files/local-checks.ts';
 import { noteOwnOutputs } from '../../../results/files/own-outputs.ts';
 import {
@@ -23,16 +26,18 @@ import {
 } from '../../../results/files/report-choices.ts';
 import { reportRun } from '../../../results/files/report-run.ts';
 import type { RecordedCheck } from '../../../results/record/format.ts';
+import { describeRun } from '../../../run/describe-run.ts';
 import { timestamp } from '../../../run/timestamp.ts';
 import { createColors } from '../../../system/colors.ts';
 import { exitCodes } from '../../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../../system/io.ts';
+import { isScheduledJob } from '../../../system/scheduled.ts';
 import type { RunCommandOptions } from './action.ts';
 import { type CheckedPage, formatCheckSummary, formatPage } from './check-text.ts';
 import { refuseOtherOptions } from './other-options.ts';
 
 const understood = [
-  ...['readOnly', 'target', 'param', 'tag', 'skipTag', 'jobs'],
+  ...['readOnly', 'target', 'param', 'tag', 'skipTag', 'jobs', 'scheduled'],
   ...['config', 'json', 'report', 'reporter'],
 ];
 
@@ -89,7 +94,20 @@ export async function checkTarget(
     root,
     io,
   );
+  if (options.scheduled || isScheduledJob(io.env))
+    await tellOwners(listJudged(pages, wrong), opened.settings, target.name, io);
   return chooseExitCode(pages, wrong.length > 0);
+}
+
+/** While the target has a problem, only a missing command or a mistake says something against a page. */
+function listJudged(pages: readonly CheckedPage[], wrong: readonly WrongPage[]) {
+  const isUnwell = pages.some(({ result }) => result === 'unwell');
+  return [
+    ...pages
+      .filter(({ result }) => !isUnwell || result === 'ran' || result === 'failed')
+      .flatMap((page) => (page.report ? amendPageReport(page.report, page) : [])),
+    ...wrong.map(({ plan }) => ({ ...describeRun(plan), outcome: 'error' as const, steps: [] })),
+  ];
 }
 
 function selectPages(opened: OpenedPages, paths: readonly string[], options: RunCommandOptions) {
@@ -103,7 +121,7 @@ function selectPages(opened: OpenedPages, paths: readonly string[], options: Run
   return select(pages, filters, 'page').filter(({ runbook }) => allSteps(runbook).length > 0);
 }
 
-/** Runs the checks that have a step, and calls `onFinished` as each ends. */
+/** Runs the checks that have a step, and calls `onFinished` as each ends. Only then are the verdicts of its steps known. */
 async function* runChecks(
   checks: readonly PageCheck[],
   opened: OpenedPages,
@@ -118,14 +136,22 @@ async function* runChecks(
     }))
     .filter(({ plan }) => plan.phases.length > 0);
   await using engine = new Engine({ opened, plans: runs.map(({ plan }) => plan), io });
+  const amended = new Map<string, RunbookReport>();
   for await (const event of engine.runAll(runs, { jobs })) {
     if (event.kind === 'runbook-finished' && !io.signal.aborted) {
       const { report } = event;
       const check = checks.find(({ planned }) => planned.plan.runbook.file === report.file);
       if (check === undefined) throw new Error(`\`${report.file}\` is not part of the check`);
-      await onFinished(check, { ...check.conclude(report), planned: check.planned, report });
-    }
-    yield event;
+      const finding = check.conclude(report);
+      await onFinished(check, { ...finding, planned: check.planned, report });
+      const judged = amendPageReport(report, finding);
+      amended.set(report.file, judged);
+      yield* judged.steps.map((step) => ({ kind: 'step-finished', report: step }) as const);
+      yield { ...event, report: judged };
+    } else if (event.kind === 'run-finished') {
+      const runbooks = event.report.runbooks.map((each) => amended.get(each.file) ?? each);
+      yield { ...event, report: amendRunReport(event.report, runbooks) };
+    } else if (event.kind !== 'step-finished' && event.kind !== 'step-revised') yield event;
   }
 }
 

@@ -1,9 +1,11 @@
 // What a read-only check prints: a line for each page that has run, the details of its trouble, and a summary. Pure.
 
+import { describeUnproved } from '../../../incident/check/amend-report.ts';
 import type { CheckFinding } from '../../../incident/check/page-check.ts';
 import type { CheckPlan } from '../../../incident/check/plan-check.ts';
 import { allSteps } from '../../../model/outline.ts';
 import type { RunbookReport, StepReport } from '../../../model/report.ts';
+import type { Runbook } from '../../../model/runbook.ts';
 import type { WrongPage } from '../../../project/runs/wrong-pages.ts';
 import { count } from '../../../results/report/format-time.ts';
 import { safeLine } from '../../../results/report/safe-lines.ts';
@@ -33,7 +35,7 @@ export function formatPage(page: CheckedPage, paint: Colors): string {
   const sign = mark(result === 'ran' && ran === 0 ? 'skip' : outcomes[result], paint);
   const bad = result === 'unwell' ? [] : (report?.steps.filter(isBad) ?? []);
   const details = [
-    ...unproved.map((each) => `${each.id}: ${describeUnproved(each)}`),
+    ...unproved.map((each) => `${each.id}: ${shortenLine(safeLine(describeUnproved(each)))}`),
     ...(step && unproved.includes(step) ? formatStream('stdout', step.stdout, screenLimits) : []),
     ...(result === 'unwell' && step ? [`${step.id}: found ${describeRow(step)}`] : []),
     ...(result === 'unclear' && !step ? [safeLine(report?.reason ?? '')] : []),
@@ -44,11 +46,6 @@ export function formatPage(page: CheckedPage, paint: Colors): string {
   ];
   const lines = details.map((line) => `    ${line}`.trimEnd());
   return `${[`${sign} ${safeLine(runbook.file)}  ${paint.dim(figures)}`, ...lines].join('\n')}\n`;
-}
-
-function describeUnproved({ refusal }: StepReport): string {
-  if (refusal !== undefined) return `declined: ${shortenLine(safeLine(refusal))}`;
-  return 'its output only took `anything else`, which proves nothing';
 }
 
 function describeRow({ row }: StepReport): string {
@@ -83,7 +80,7 @@ export function formatCheckSummary(
     ),
     ...formatList(
       'Not checked, because of a mistake:',
-      wrong.map(({ plan }) => plan.runbook.file),
+      wrong.map(({ plan }) => plan.runbook.file + formatOwner(plan.runbook)),
     ),
     '',
     `${ran} of ${count(total, 'step')} ran as written on ${target}, in ${checked} of ${count(pages.length, 'page')}.`,
@@ -100,9 +97,15 @@ function formatList(heading: string, items: readonly string[]): readonly string[
   return items.length === 0 ? [] : ['', heading, ...items.map((item) => `  ${safeLine(item)}`)];
 }
 
-function formatPlace({ planned, step }: CheckedPage): string {
-  const { file } = planned.plan.runbook;
-  return step ? `${file}:${troubleLine(step).line}  ${step.id}` : file;
+function formatPlace({ planned: { plan }, step }: CheckedPage): string {
+  const { file } = plan.runbook;
+  return (
+    (step ? `${file}:${troubleLine(step).line}  ${step.id}` : file) + formatOwner(plan.runbook)
+  );
+}
+
+function formatOwner({ runbook }: Runbook): string {
+  return runbook?.owner === undefined ? '' : `  owner: ${runbook.owner}`;
 }
 
 /** Returns one line for each page. It quotes no value, because an unfit one may be a secret. */

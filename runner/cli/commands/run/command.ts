@@ -42,6 +42,10 @@ export function addRun(program: Command, io: Io, onExit: OnExit): void {
       '--read-only',
       "check the pages on a target, and change nothing: run only the read-only steps above each page's first change, and the Verification of an alert's page",
     )
+    .option(
+      '--scheduled',
+      "tell the config's chat when a page breaks or recovers in a test or a check (default: in a scheduled job of GitHub, GitLab, Buildkite or Azure)",
+    )
     .option(...keepOption)
     .option(
       '--prove <list>',
