@@ -490,6 +490,8 @@
   ports; which ports to open in the firewall; which ports must be open; port 7432; port 7946; list of network ports
 /reference/reports/: >-
   JUnit, TAP or JSON report; secrets in a report; cache test results; skip unchanged tests; flaky test
+/guides/hand-over/: >-
+  hand over incident to next shift; second person; refuse a step
 /guides/step-through/: >-
   staging or production as the target; target over ssh
 /reference/specification/: >-

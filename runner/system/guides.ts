@@ -22,6 +22,8 @@ export const guides = [
   'guides/check-a-target',
   'guides/starlight-plugin',
   'guides/step-through',
+  'guides/hand-over',
+  'guides/learn-from-an-incident',
   'guides/read-the-evidence',
   'guides/diagnose-alerts',
   'guides/assistants',

@@ -26,7 +26,7 @@ const printedForms = {
   'private key': '-----BEGIN PRIVATE KEY-----\n#\n-----END PRIVATE KEY-----',
 };
 
-const sources = ['caller', 'config', 'target', 'declared', 'parameter', 'label'] as const;
+const sources = ['caller', 'config', 'target', 'declared', 'parameter', 'label', 'typed'] as const;
 const learned = ['capture', 'loaded', 'computed', 'member'] as const;
 
 /** By where each is planted. */

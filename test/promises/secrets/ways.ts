@@ -8,8 +8,11 @@ import {
   StreamMessageReader,
   StreamMessageWriter,
 } from 'vscode-jsonrpc/node';
+import { Copies } from '../../../runner/incident/live/hand-over/copies.ts';
+import { type HandOverKey, parseKey } from '../../../runner/incident/live/hand-over/key.ts';
+import { unseal } from '../../../runner/incident/live/seal.ts';
 import { cliEnvironment, main, node, startCli } from '../../runner/cli/run-cli.ts';
-import { approve, connect } from '../../runner/servers/mcp/assistant.ts';
+import { approve, connect, requestOf } from '../../runner/servers/mcp/assistant.ts';
 import { awaitReceiver, startChat } from '../../support/chat.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { openTerminal } from '../../support/terminal.ts';
@@ -18,6 +21,7 @@ import {
   docs,
   labels,
   listProjectFiles,
+  needed,
   parameter,
   secrets,
   vaultFiles,
@@ -62,7 +66,7 @@ async function guide(
   { folder, env, note }: Project,
   args: readonly string[],
   exchanges: readonly (readonly [string | RegExp, string])[],
-): Promise<void> {
+): Promise<HandOverKey | undefined> {
   const argv = [
     node,
     main,
@@ -82,7 +86,20 @@ async function guide(
     terminal.type(`${answer}\r`);
   }
   await terminal.exit;
-  note('screen of guide', terminal.shown());
+  // The terminal itself shows once what a person types.
+  const screen = note('screen of guide', terminal.shown().replace(secrets.typed, ''));
+  return parseKey(/runbook guide (here\.\w+)/.exec(screen)?.[1] ?? '');
+}
+
+/** Whoever has the key must not find a secret either, so this opens what lies beside the locks. */
+async function openCopies(
+  { folder, note }: Project,
+  key: HandOverKey | undefined,
+): Promise<string> {
+  const host = { prefix: [], env: cliEnvironment, cwd: folder };
+  const copies = await new Copies(host, 'here').read(key ?? expect.unreachable('No key was shown'));
+  note('files beside the locks', JSON.stringify(readWritten(join(folder, '.runbook/locks'))));
+  return note('copies beside the locks', JSON.stringify(copies));
 }
 
 const beforeChange = /change[\s\S]*› /;
@@ -103,8 +120,12 @@ async function assist({ folder, env, note }: Project): Promise<void> {
   const parameters = { ADMIN_PASS: secrets.parameter };
   const { run } = (await use('start_runbook', { page: plain, parameters })).data;
   for (const step of ['open', 'load', 'compute', 'look']) await use('run_step', { run, step });
+  await use('add_note', { run, text: `The session is ${secrets.capture}` });
   const asked = await use('run_step', { run, step: 'change' });
-  note('request for approval', JSON.stringify(readWritten(join(folder, '.runbook/locks'))));
+  const files = readWritten(join(folder, '.runbook/locks'));
+  const code = requestOf(asked).split('.')[1] ?? '';
+  const opened = Object.values(files).map((text) => unseal(code, text));
+  expect(note('request for approval', JSON.stringify([files, opened]))).toContain('backup.tar');
   note('screen of approve', await approve(folder, asked, 'here'));
   await use('run_step', { run, step: 'change' });
   await use('end_run', { run });
@@ -184,10 +205,19 @@ export const ways: Readonly<Record<string, string | ((project: Project) => Promi
     await call(['vacuity', ...pages, ...parameter, '--json'], [0, 1, 3]);
   },
   async guide(project) {
-    await guide(project, parameter, [[beforeChange, 'q']]);
+    const key = await guide(project, parameter, [
+      [beforeChange, `!cat ${project.vault}/settings; echo "$SESSION_TOKEN $ADMIN_PASS $pw"`],
+      [/done[\s\S]*› /, `!sleep 0; echo DB_PASSWORD=${secrets.typed}`],
+      [/done[\s\S]*› /, 'q'],
+    ]);
+    expect(await openCopies(project, key)).toContain(needed[0]);
+    await project.call(['import', 'journal.jsonl', '--to', 'drafts']);
+    expect(project.collect()['drafts/_journal.md']).toContain(needed[0]);
     await guide(project, ['--resume'], [...again, [beforeChange, 'y']]);
     await guide(project, ['--undo'], [...again, [beforeChange, 'y']]);
+    await openCopies(project, key);
     await project.call(['journal', 'journal.jsonl']);
+    await project.call(['journal', '.', '--json']);
     const values = `${secrets.capture} ${secrets.parameter}`;
     expect(readFileSync(join(project.vault, 'effects'), 'utf8')).toBe(
       `${values}\nundo ${values}\n`,

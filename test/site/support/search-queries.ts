@@ -243,7 +243,7 @@ export const searchQueries: readonly SearchQuery[] = [
   ['missing memories', 'point-in-time-recovery', 'copies-do-not-converge', 'decision-trees'],
   ['mute alert during maintenance', 'rolling-upgrade'],
   ['incident severity', 'escalation', 'slis-and-slos'],
-  ['hand over incident to next shift', 'step-through', 'escalation'],
+  ['hand over incident to next shift', 'hand-over', 'escalation'],
   ['run a runbook interactively', 'step-through'],
   ['switch to new primary', 'unplanned-node-failure', 'split-brain', 'high-latency'],
   ['merge two sides after netsplit', 'automatic-recovery', 'manual-intervention', 'split-brain'],

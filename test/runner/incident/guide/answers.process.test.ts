@@ -56,7 +56,7 @@ describe('an answer', () => {
     await screen.waitFor(prompt);
     screen.answer('yes');
     await screen.waitFor(
-      'Unexpected answer `yes`, expected Enter, `s`, `k`, `v`, `a` or `q`; nothing was run.',
+      'Unexpected answer `yes`, expected Enter, `s`, `k`, `v`, `!`, `a` or `q`; nothing was run.',
     );
     await screen.waitFor(prompt);
     screen.answer('k');

@@ -74,6 +74,8 @@ describe('a decision', () => {
   test('that says Stop ends with 4 and says what to do', full, async () => {
     const folder = await scratchFolder(routedFiles('on fire'));
     const screen = openGuide(folder, ['NodeDown', '--param', 'NODE=db-a', '--yes-read-only']);
+    await screen.waitFor(/end.the.run/);
+    screen.answer('');
     expect(await screen.exit()).toBe(4);
     expect(screen.shown()).toMatch(/Call the fire brigade\.\s+Stop here and hand over/);
   });
@@ -84,6 +86,8 @@ describe('a decision', () => {
       'docs/call.md': page(twoStops),
     });
     const screen = openGuide(folder, ['docs/call.md', '--yes-read-only']);
+    await screen.waitFor(/end.the.run/);
+    screen.answer('');
     expect(await screen.exit()).toBe(4);
     expect(screen.shown()).toMatch(/Call a plumber\.\s+Stop here and hand over/);
     expect(screen.shown()).not.toContain('fire brigade');
@@ -99,6 +103,8 @@ describe('a decision', () => {
     await screen.waitFor(prompt);
     expect(screen.shown()).toContain('Call the next level.');
     screen.answer('e');
+    await screen.waitFor(/end.the.run/);
+    screen.answer('');
     expect(await screen.exit()).toBe(4);
     expect(screen.shown()).not.toMatch(/fire brigade|plumber/);
   });

@@ -49,7 +49,8 @@ describe('a whole guided run', () => {
         expects
           <NODE word> is full
 
-      Enter run · s skip · k skip section · v variable · a note · q quit ›"
+      Enter run · s skip · k skip section · v variable · ! command · a note ·
+      q quit ›"
     `);
     screen.answer('');
     await screen.waitFor(prompt);
@@ -61,19 +62,18 @@ describe('a whole guided run', () => {
     screen.answer('wipe-disk');
     await screen.waitFor(prompt);
     expect(steady(screen.visible())).toMatchInlineSnapshot(`
-      "Step 3 of 4  wipe-disk  destructive
-
-          test -e mounted && touch wiped
-
-      This step is destructive. To run it, type \`wipe-disk\`.
-      wipe-disk run · s skip · v variable · o output · a note · q quit › wipe-disc
-      Unexpected answer \`wipe-disc\`, expected \`wipe-disk\`, \`s\`, \`v\`, \`o\`, \`a\` or \`q\`;
-      nothing was run.
-      wipe-disk run · s skip · v variable · o output · a note · q quit › wipe-disk
+      "This step is destructive. To run it, type \`wipe-disk\`.
+      wipe-disk run · s skip · v variable · o output · ! command · a note ·
+      q quit › wipe-disc
+      Unexpected answer \`wipe-disc\`, expected \`wipe-disk\`, \`s\`, \`v\`, \`o\`, \`!\`, \`a\` or
+      \`q\`; nothing was run.
+      wipe-disk run · s skip · v variable · o output · ! command · a note ·
+      q quit › wipe-disk
       ✗ failed  0 ms
         disk.md:43
 
-        Unexpected exit code \`1\`, expected \`0\`
+        Unexpected exit code \`1\`, expected \`0\`. If it is a no that is fine here, ask w
+      ith \`if\`, or write \`{ COMMAND || [ $? = 1 ]; }\`
 
       Failure mode: the new disk is not mounted. Mount it, see that \`mounted\` is
       there, and try again.
@@ -84,7 +84,8 @@ describe('a whole guided run', () => {
       ──────────  ───────────────────────────────────  ──────────────────────────
       Still full  A process keeps a deleted file open  Restart it; see \`lsof +L1\`
 
-      r retry · s go on · v variable · o output · t hints · a note · q quit ›"
+      r retry · s go on · v variable · o output · t hints · ! command ·
+      a note · q quit ›"
     `);
     screen.answer('s');
     await screen.waitFor('Reason (press');
@@ -93,11 +94,10 @@ describe('a whole guided run', () => {
     screen.answer('');
     expect(await screen.exit()).toBe(1);
     expect(steady(screen.visible())).toMatchInlineSnapshot(`
-      "  NODE=node-7
-      ! Above this step, \`wipe-disk\` failed: Unexpected exit code \`1\`, expected \`0\`
-      (reason given: mounted by hand | later).
+      "]; }\` (reason given: mounted by hand | later).
 
-      Enter run · s skip · v variable · o output · a note · q quit ›
+      Enter run · s skip · v variable · o output · ! command · a note ·
+      q quit ›
       ✓ passed  0 ms
           node-7 has a new disk
 
@@ -106,7 +106,8 @@ describe('a whole guided run', () => {
       • The disk is below 80 %.
 
       End of the page: of 4 steps, 3 passed, 1 failed.
-      • wipe-disk: Unexpected exit code \`1\`, expected \`0\`
+      • wipe-disk: Unexpected exit code \`1\`, expected \`0\`. If it is a no that is fine
+      here, ask with \`if\`, or write \`{ COMMAND || [ $? = 1 ]; }\`
 
       2 changes are in effect:
       • \`wipe-disk\` (begun, but did not succeed) has no \`undo\` block
@@ -124,7 +125,7 @@ describe('a whole guided run', () => {
       'run stop-node',
       'stop-node pass',
       'run wipe-disk',
-      'wipe-disk fail: Unexpected exit code `1`, expected `0`',
+      'wipe-disk fail: Unexpected exit code `1`, expected `0`. If it is a no that is fine here, ask with `if`, or write `{ COMMAND || [ $? = 1 ]; }`',
       'skip wipe-disk: mounted by hand | later',
       'run verify',
       'verify pass',

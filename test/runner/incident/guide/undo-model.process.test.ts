@@ -63,6 +63,7 @@ function createPerson({ afterFailure }: Drawn<typeof drawnRun>, wantsUndo: boole
     prompts += 1;
     if (prompts > 40) throw new Error(`The guide does not end:\n${screen}`);
     if (prompt.startsWith('Reason')) return 'it cannot run';
+    if (/^Enter.end/.test(prompt)) return '';
     if (prompt.startsWith('y or n')) return 'y';
     if (prompt.includes('retry')) {
       if (isUndo) return 's';

@@ -127,6 +127,7 @@ test('an alert leads to its page, and the steps to a verdict and a journal', asy
     'run_step',
     'undo_changes',
     'skip_step',
+    'add_note',
     'end_run',
   ]);
   const found = await call('find_runbooks', { alert: 'NodeDown' });
