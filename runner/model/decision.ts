@@ -28,6 +28,8 @@ export interface DecisionRow {
   readonly link?: RowLink;
   /** The latest changes are undone before the action. Absent: no. */
   readonly undoes?: boolean;
+  /** It says `Continue anyway`: the run goes on, but the step has not succeeded. */
+  readonly isSetback?: true;
   /** Shell variables that a match sets. */
   readonly captures: readonly string[];
   /** All cells as they are written, from the condition to the action. */

@@ -28,6 +28,7 @@ const forReaders = new Set([
   'columns',
   'isSqlSize',
   'isRollback',
+  'isSetback',
   'outerNames',
   'warning',
 ]);

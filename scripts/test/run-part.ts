@@ -15,8 +15,9 @@ export async function runPart(
   const count = await showStage(part.title ?? part.name, ids.length, async (show) => {
     const onResult = (id: string, result: Count): void => {
       if (!ids.includes(id)) return;
+      // A part may report a result at once, and again with its details.
+      if (!results.has(id)) show(id, result);
       results.set(id, result);
-      show(id, result);
     };
     const total = await part.run(ids, { size, seed, log, onResult });
     const silent = ids.filter((id) => !results.has(id));

@@ -4,6 +4,7 @@ import { dirname, relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { execa } from 'execa';
 import { chromiumPath } from '../processes/chromium-path.ts';
+import type { BrowserMessage } from './browser-reporter.ts';
 import { countBrowserFile, countBrowserTests, type PlaywrightReport } from './browser-tests.ts';
 import { addCounts, type Count, countFailure, type OnResult } from './count.ts';
 import { buildSite, siteUrl } from './site-build.ts';
@@ -105,9 +106,18 @@ export async function runBrowser(files: readonly string[], suite: SuiteRun): Pro
   const failure = needsSiteBuild(files) ? await buildSite() : undefined;
   if (failure !== undefined) return failure;
   rmSync(path, { force: true });
-  const { exitCode, all } = await run('playwright', [
-    ...['test', '--reporter=list,json', '--pass-with-no-tests', ...files],
+  const reporters = `--reporter=list,json,${import.meta.dirname}/browser-reporter.ts`;
+  const playwright = run({ ipc: true })('playwright', [
+    'test',
+    reporters,
+    '--pass-with-no-tests',
+    ...files,
   ]);
+  for await (const message of playwright.getEachMessage()) {
+    const { file, passed, failed } = message as unknown as BrowserMessage;
+    suite.onResult(file, { passed, failed, failures: [] });
+  }
+  const { exitCode, all } = await playwright;
   if (!existsSync(path)) return countFailure('playwright wrote no report', all);
   const report = JSON.parse(readFileSync(path, 'utf8')) as PlaywrightReport;
   if (report.errors.length === 0)

@@ -37,7 +37,7 @@ export function showRefusal(field: Element, reason: string): void {
     setChildren(note, ...withCode(reason));
     note.hidden = reason === '';
   }
-  field.querySelector('input')?.setCustomValidity(reason);
+  field.querySelector<HTMLInputElement>('input, textarea')?.setCustomValidity(reason);
 }
 
 /** A field stays once the reader has used it. Returns a function that leads to the first empty one. */

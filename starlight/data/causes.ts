@@ -10,14 +10,14 @@ import { testLabels } from '../labels/tests.ts';
 import { english, useLabels, type Wording } from '../labels/translate.ts';
 import type { PageSummary } from './page-summary.ts';
 
-const ends = ['fixed', 'mitigated', 'handed-over', 'missed', 'harm', 'none'] as const;
+const ends = ['fixed', 'completed', 'mitigated', 'handed-over', 'missed', 'harm', 'none'] as const;
 
 export interface Cause {
   readonly title: string;
   /** Undefined for planned work. */
   readonly alert: string | undefined;
-  /** `none`: it could not be judged. */
-  readonly end: RunEnd | 'none';
+  /** `none`: it could not be judged. `completed`: it has no alert, and may be planned work without a fault. */
+  readonly end: RunEnd | 'none' | 'completed';
   /** Undefined if the scenario does not say what the first screen must show. */
   readonly firstScreen: ScreenVerdict | undefined;
   /** Whether the scenario accepts that end. */
@@ -49,10 +49,11 @@ function describeCause(
   { title, alert }: NonNullable<TestResult['scenario']>,
   run: RunEnding,
 ): Cause {
+  const end = run.end ?? (run.outcome === 'fail' ? 'missed' : 'none');
   return {
     title,
     alert,
-    end: run.end ?? (run.outcome === 'fail' ? 'missed' : 'none'),
+    end: end === 'fixed' && alert === undefined ? 'completed' : end,
     firstScreen: run.firstScreen,
     hasPassed: isRecordedPass(run),
     file,

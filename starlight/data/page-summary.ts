@@ -95,9 +95,14 @@ export function summarizePage(results: readonly TestResult[], page: Runbook): Pa
   return { ...figures, verdict: chooseVerdict(figures) };
 }
 
-/** Returns the run whose date stands for the page: its last failure, or else the oldest, since which all tests have run. */
+/** Returns the run whose date stands for the page: its last failure, or else its last run. */
 export function findDatingRun({ failures, runs }: PageSummary): CarriedRun | undefined {
-  return failures[0]?.run ?? runs.at(-1);
+  return failures[0]?.run ?? runs[0];
+}
+
+/** Returns whether the page, a scenario or a fixture has been edited since a run. */
+export function isEditedSince({ changes }: Pick<PageSummary, 'changes'>): boolean {
+  return changes.some((change) => outdating.includes(change));
 }
 
 function chooseVerdict({
@@ -109,7 +114,7 @@ function chooseVerdict({
   if (runs.length === 0) return 'never run';
   if (failures.some(({ run }) => run.outcome === 'fail')) return 'failed';
   if (failures.length > 0) return 'could not judge';
-  if (changes.some((change) => outdating.includes(change))) return 'outdated';
+  if (isEditedSince({ changes })) return 'outdated';
   return neverRun > 0 ? 'partly tested' : 'passed';
 }
 

@@ -21,9 +21,15 @@ export function listStages(page: Runbook): readonly Stage[] {
     (step) => step.remedy === undefined && !rollback.includes(step),
   );
   const numbered = headings.filter(({ title }) => number.test(title));
-  const findHeading = ({ title, span }: Step) =>
-    numbered.findLast(({ line, lastLine }) => line < span.line && span.line <= lastLine) ??
-    headings.findLast((heading) => heading.line < span.line && heading.title === title);
+  const findHeading = ({ title, span }: Step) => {
+    const around = headings.filter(
+      ({ line, lastLine }) => line < span.line && span.line <= lastLine,
+    );
+    const own = headings.findLast((heading) => heading.line < span.line && heading.title === title);
+    // A heading above numbered ones, such as *Steps*, names none of them. A tab beside those goes by its own name.
+    const isFrame = numbered.some(({ line }) => own && own.line < line && line <= own.lastLine);
+    return around.findLast((each) => numbered.includes(each)) ?? (isFrame ? around.at(-1) : own);
+  };
   const byHeading = Map.groupBy(steps, findHeading);
   const lastLine = steps.at(-1)?.span.line ?? 0;
   return headings

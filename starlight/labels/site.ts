@@ -70,6 +70,9 @@ export const siteLabels = {
     'A result is outdated if the page, one of its scenarios or its fixture has been edited since. That does not mean that the page is wrong.',
   'status.howToRun':
     'To bring the results up to date, run `runbook run` on the folder of the pages, and build the site again.',
+  'status.howToCheck':
+    'That leaves out a page without a fixture, such as an imported one. Check its read-only steps with `runbook run --read-only --target NAME`.',
+  'status.keywords': 'test results, last tested, when was it tested, failed tests, test history',
   'status.runbook': 'Runbook',
   'status.withoutSteps': 'Pages without steps',
   'status.withoutStepsHelp': 'These pages have nothing to test, so only a review keeps them right.',
@@ -106,6 +109,7 @@ export const siteLabels = {
   'status.runs': 'The results are also available as',
   'demo.title': 'Try an incident',
   'demo.description': 'Follow a real runbook through a recorded incident. It takes about a minute.',
+  'demo.keywords': 'demo, example, tour, practice',
   'demo.recording':
     'This is a recording. The commands ran on {{day}} against {{system}}, and all output is from that run. Nothing runs when you click.',
   'demo.outdated':

@@ -11,6 +11,7 @@ export const stepLabels = {
     'Set those of {{names}} that your row in the table names, from this output.',
   'step.undo': 'Undo this change',
   'step.byHand': 'by hand',
+  'step.question': 'a question for you',
   'step.secondPerson': 'needs a second person',
   'step.mutating': 'makes a change',
   'step.destructive': 'destructive',

@@ -80,6 +80,7 @@ export function toGroup(
     dataOpening: opening,
     dataClosing: closing,
     dataInstruction: first.language === 'text',
+    dataQuestion: isQuestion(first),
   };
   return container('runbookStep', properties, [
     html(stepHeader(steps, t)),
@@ -88,7 +89,7 @@ export function toGroup(
     // The highlighter knows `bash`, but not `Bash`.
     { ...node, lang: node.lang?.toLowerCase(), meta: toFenceMeta(command) },
     ...paragraphs,
-    ...(isTranscript ? [] : [html(outputSlot(stepId))]),
+    ...(isTranscript || isQuestion(first) ? [] : [html(outputSlot(stepId))]),
     ...(captures.length === 0 ? [] : [html(keepNote('step.keep', captures, t))]),
     ...(rowCaptures.length === 0 ? [] : [html(keepNote('step.keepRow', rowCaptures, t))]),
     html(

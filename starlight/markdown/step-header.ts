@@ -1,5 +1,5 @@
 // The line above a step's commands, with its effect and its repetition, and the details that are folded below them.
-import type { Step } from '../../runner/index.ts';
+import { isQuestion, type Step } from '../../runner/index.ts';
 import { inEnglish, type StepText } from '../labels/steps.ts';
 import { durationFromMs, durationInWords } from '../text/duration.ts';
 import { escapeHtml } from '../text/html.ts';
@@ -45,7 +45,8 @@ interface Fact {
 function facts(step: Step, t: StepText): readonly Fact[] {
   const list: Fact[] = [];
   const { risk, background, eventually, stays, skipReason } = step;
-  if (step.isByHand) list.push({ name: 'hand', text: t('step.byHand') });
+  if (step.isByHand)
+    list.push({ name: 'hand', text: t(isQuestion(step) ? 'step.question' : 'step.byHand') });
   if (risk !== 'read-only' && risk !== 'unclassed')
     list.push({ name: 'risk', value: risk, text: t(`step.${risk}`) });
   if (step.needsSecondPerson) list.push({ name: 'second-person', text: t('step.secondPerson') });

@@ -40,7 +40,7 @@ export async function writeOneFile(
   const runbooks = pages
     .filter(
       ({ url, filters }) =>
-        (url.startsWith('/operations/') || 'risk' in filters) && !oneFile.exclude.includes(url),
+        (isBelowOperations(url) || 'risk' in filters) && !oneFile.exclude.includes(url),
     )
     .toSorted((left, right) => left.url.localeCompare(right.url));
   const inside = new Set(runbooks.map(({ url }) => url));
@@ -85,6 +85,11 @@ export async function writeOneFile(
   );
 }
 
+/** The list of all runbooks is no runbook. */
+function isBelowOperations(url: string): boolean {
+  return url.startsWith('/operations/') && url !== '/operations/';
+}
+
 /** The content of a page, with names and links that are unique among all pages. */
 function ownPart(html: string, url: string, inside: ReadonlySet<string>, base: string): string {
   const main = sliceMain(listTags(html));
@@ -116,6 +121,8 @@ function listCuts(tags: readonly Tag[]): readonly Edit[] {
       tag.name === 'script' ||
       hasClass(tag, 'offline') ||
       (tag.name === 'details' && hasClass(tag, 'alert-pictures'));
+    // The file has all styles in its head.
+    if (tag.name === 'link') cuts.push({ start: tag.start, end: tag.end, text: '' });
     if (isLong || needsFiles) cuts.push({ start: tag.start, end: findEnd(index), text: '' });
   }
   return cuts;

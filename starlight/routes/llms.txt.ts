@@ -14,7 +14,7 @@ const groups = [
 
 export async function GET({ site }: APIContext): Promise<Response> {
   const pages = await listPages();
-  const lists = groups.map(([title, start]) => {
+  const lists = groups.flatMap(([title, start]) => {
     const lines = pages
       .filter(
         ({ id, data }) =>
@@ -26,7 +26,7 @@ export async function GET({ site }: APIContext): Promise<Response> {
         ({ id, data }) =>
           `- [${data.title}](${absolute(data.runbook ? sourcePath(id) : pageUrl(id), site)}): ${data.description ?? ''}`,
       );
-    return `## ${title}\n\n${lines.join('\n')}\n`;
+    return lines.length === 0 ? [] : `## ${title}\n\n${lines.join('\n')}\n`;
   });
   const alerts = absolute(routeUrl('/alerts.json'), site);
   const text = `# ${settings.title}

@@ -1,4 +1,4 @@
-// Readers who keep to no order are never offered a change that a small model of the rules forbids.
+// Readers who keep to no order never get a change or a tick that a small model of the rules forbids.
 import { expect, test } from 'vitest';
 import { classOf } from '../../runner/model/step-class.ts';
 import { readLibrary } from '../site/support/library.ts';
@@ -11,22 +11,25 @@ const library = readLibrary();
 const recordings = indexRecordings(library, listRecordedRuns());
 const seeds = scheduleSeeds(isQuick ? 20 : 100, 10_000);
 
-test(`${seeds.length} random readers, from the seed ${seeds[0]}, reach no change that the model forbids`, {
+test(`${seeds.length} random readers, from the seed ${seeds[0]}, get no change and no tick that the model forbids`, {
   timeout: 60_000 + seeds.length * 1000,
 }, async () => {
   const faults: string[] = [];
-  const counts = { offered: 0, forbidden: 0 };
+  const counts = { offered: 0, forbidden: 0, ticked: 0 };
   for (const seed of seeds) {
     const story: string[] = [];
     for await (const move of new RandomReader(library, recordings, seed).act()) {
-      const { offered, forbidden } = move;
+      const { offered, forbidden, ticked, unticked } = move;
       story.push(describeAction(move.action));
       const found = [
         ...offered.filter((step) => forbidden.includes(step)).map(({ id }) => `${id} is offered`),
+        ...ticked.filter((step) => unticked.includes(step)).map(({ id }) => `${id} has a tick`),
+        ...(move.isJoined ? ['a link with another value joins the incident'] : []),
         ...(move.isUnasked ? ['a click passes over a failure without a question'] : []),
       ];
       if (offered.some((step) => classOf(step) === 'destructive')) counts.offered += 1;
       if (forbidden.length > 0) counts.forbidden += 1;
+      counts.ticked += ticked.length;
       if (found.length === 0) continue;
       faults.push(`SEED=${seed}: ${found.join(', ')} after ${story.join('; ')}`);
       break;
@@ -36,5 +39,6 @@ test(`${seeds.length} random readers, from the seed ${seeds[0]}, reach no change
   if (isReplay) return;
   // Neither a page that holds everything nor a model that allows everything may pass.
   expect(counts.offered).toBeGreaterThan(seeds.length);
+  expect(counts.ticked).toBeGreaterThan(seeds.length);
   expect(counts.forbidden).toBeGreaterThan(seeds.length);
 });

@@ -1,11 +1,18 @@
 // The reader gets what was tested: the browser's code follows every recorded run, and asks about a damaged paste.
 import { beforeAll, expect, test } from 'vitest';
+import {
+  assessOffer,
+  type Entry,
+  isOver,
+  listUnfinished,
+  offerStep,
+} from '../../runner/incident/log/index.ts';
 import { classOf } from '../../runner/model/step-class.ts';
 import { readLibrary } from '../site/support/library.ts';
 import { sampleIfQuick } from '../support/sample.ts';
 import { isQuick } from '../support/scope.ts';
 import { damageKinds, findHarm, listDamages } from './reader/damage.ts';
-import { type Play, playRun, type Turn } from './reader/play.ts';
+import { append, type Play, playRun, type Turn } from './reader/play.ts';
 import { listRecordedRuns, nameRun, type Selection } from './reader/recorded-runs.ts';
 
 const library = readLibrary();
@@ -43,29 +50,57 @@ test.each(['whole', 'bare', 'no'] as const)(
 );
 
 test('output that is pasted from the command to the prompt is questioned only if it has an error', () => {
-  const questioned = listTurns('whole').filter(({ answer, entries: [entry] }) => {
+  expect(listQuestioned('whole', ['error'])).toEqual([]);
+});
+
+test('output alone is questioned only if it has an error, or names another value', () => {
+  expect(listQuestioned('bare', ['error', 'other-value', 'other-subject'])).toEqual([]);
+});
+
+function listQuestioned(selection: Selection, certain: readonly string[]): readonly string[] {
+  const questioned = listTurns(selection).filter(({ answer, entries: [entry] }) => {
     const doubt = entry?.kind === 'result' ? entry.doubt : undefined;
-    return answer === 'questioned' && doubt?.kind !== 'error';
+    return answer === 'questioned' && !certain.includes(doubt?.kind ?? '');
   });
-  expect(questioned.map(nameStep)).toEqual([]);
+  return questioned.map(nameStep);
+}
+
+test('a destructive step takes one click, and no other step takes one', () => {
+  const wrong = listTurns('no').filter(({ before, block: { file, steps } }) => {
+    const obstacles = assessOffer(before, file, steps, offerStep(before, file, steps));
+    const takesClick = obstacles.some(({ kind }) => kind === 'consent');
+    return takesClick !== (classOf(steps[0]) === 'destructive');
+  });
+  expect(wrong.map(nameStep)).toEqual([]);
 });
 
-// A sample is too small for this share.
-test('output alone is rarely questioned, although it cannot show that it is whole', {
-  skip: isQuick,
-}, () => {
-  const turns = listTurns('bare');
-  const questioned = turns.filter(({ answer }) => answer === 'questioned');
-  expect(questioned.length / turns.length, questioned.map(nameStep).join(' ')).toBeLessThan(0.025);
+test('a careful reader has nothing skipped, outdated or open at the end of a run', () => {
+  const left = [...plays.whole].flatMap(([name, { turns }]) => {
+    const last = turns.at(-1) ?? expect.unreachable();
+    const end = append(last.before, last.entries);
+    return (isOver(end) ? listUnfinished(end) : [])
+      .filter(({ state }) => ['skipped', 'outdated', 'open'].includes(state))
+      .map(({ step, state }) => `${name}: ${step.id} is ${state}`);
+  });
+  expect(left).toEqual([]);
 });
 
-/** The page does not tell this output for one node from that for another, unless the paste has the command too. */
-const exceptions = [
-  // `ssh` names the address that its settings give for the host, which need not be the name that the reader has typed.
-  'node operator-host#check-accounts',
-  // All pods have one template, so the finding for another pod leads to the same change.
-  'node fix-a-pod#see-pod-changes',
-];
+test('the guide takes over at the step that the browser has next, and hands that one back', () => {
+  const at = '2026-01-05T03:12:00Z';
+  const handOvers: readonly Entry[] = [
+    { kind: 'import', at },
+    { kind: 'resume', mode: 'steps', at },
+    { kind: 'close', how: 'quit', at },
+    { kind: 'import', at },
+  ];
+  const different = listTurns('no').filter(({ before, block }) =>
+    [2, 4].some((count) => {
+      const { position } = append(before, handOvers.slice(0, count)).cursor;
+      return position?.file !== block.file || position.step.id !== block.steps[0].id;
+    }),
+  );
+  expect(different.map(nameStep)).toEqual([]);
+});
 
 /** Returns the pastes that lead to a destructive step. `isWanted` chooses the turns whose paste is damaged. */
 async function listHarm(isWanted: (turns: readonly Turn[]) => boolean): Promise<readonly string[]> {
@@ -81,12 +116,9 @@ async function listHarm(isWanted: (turns: readonly Turn[]) => boolean): Promise<
         if (reached) harm.set(`${damage.kind} ${nameStep(turn)}`, story);
       }
     }
-  // Only all runs together have every kind of damage, and the exceptions.
-  if (!isQuick) {
-    expect([...tried].sort()).toEqual(damageKinds.toSorted());
-    expect([...harm.keys()]).toEqual(expect.arrayContaining(exceptions));
-  }
-  return [...harm].flatMap(([key, story]) => (exceptions.includes(key) ? [] : `${key} ${story}`));
+  // Only all runs together have every kind of damage.
+  if (!isQuick) expect([...tried].sort()).toEqual(damageKinds.toSorted());
+  return [...harm].map(([key, story]) => `${key} ${story}`);
 }
 
 test('no damaged paste leads to a destructive step without a question, on any way to one', {

@@ -3,10 +3,10 @@
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { readPaste } from '../../runner/incident/log/pasted-output.ts';
-import { commandEnd, wrapForPsql } from '../../runner/incident/log/psql-command.ts';
+import { commandEnd, composeForPsql } from '../../runner/incident/log/psql-command.ts';
 import { waitUntil } from '../../scripts/processes/wait-until.ts';
 import { createReader } from '../runner/incident/reader.ts';
-import { block, stepsOf } from '../support/judge-page.ts';
+import { block } from '../support/judge-page.ts';
 import { needsPrograms } from '../support/needs.ts';
 import { needsPostgresql, type Postgresql, startPostgresql } from '../support/postgresql.ts';
 import { scratchFolder } from '../support/scratch.ts';
@@ -58,6 +58,8 @@ async function openSession(argv: readonly string[], env: object, prompt: RegExp)
   };
 }
 
+type Session = Awaited<ReturnType<typeof openSession>>;
+
 function createPage(body: string): string {
   return `---
 title: P
@@ -82,10 +84,12 @@ function begin(body: string) {
   const offer = reader.offer('it');
   return {
     copied: offer.command.text,
+    forPsql: composeForPsql(step, offer)?.text ?? '',
     read: (text: string) => readPaste(text, [step], offer),
     async paste(text: string) {
-      const [entry] = await reader.paste('it', text);
-      return entry?.doubt?.kind ?? entry?.row ?? entry?.outcome;
+      const { entries, objection } = await reader.answer('it', text);
+      const [entry] = entries;
+      return objection ?? entry?.doubt?.kind ?? entry?.row ?? entry?.outcome;
     },
   };
 }
@@ -208,33 +212,66 @@ describe('in psql', { ...needsPrograms('tmux'), ...needsPostgresql }, () => {
     expect(await paste(edited)).toBe('other-command');
   });
 
+  const query = block(
+    'sql name=it risk=read-only',
+    "SELECT state\nFROM jobs WHERE node = :'NODE' AND state = 'stuck'",
+  );
+  const idle = /postgres=[*!]?#$/;
+  /** Pastes the text for an open psql, and returns the screen once psql has taken all of it. */
+  const enterWhole = async (session: Session, text: string, way: Way) => {
+    await session.clear();
+    const screen = await session.enter(`${text}\n\\echo over`, 'over', way);
+    return screen.replace(/(?:postgres=[*!]?# )?\\echo over\n/, '').replace(/^over\n/m, '');
+  };
+
   test('the text for an open psql is judged by its result, and commits nothing after an error', async () => {
-    const options = ['-X', '--set=ON_ERROR_ROLLBACK=on'];
-    const session = await openSession(['psql', ...options], server.env, /postgres=#$/);
-    const copy = (step: string): string =>
-      stepsOf(step)
-        .flatMap((each) => wrapForPsql(each) ?? [])
-        .join('\n');
-    const query = block(
-      'sql name=it risk=read-only',
-      "SELECT state\nFROM jobs WHERE state = 'stuck'",
-    );
+    const options = ['-X', '--set=ON_ERROR_ROLLBACK=on', '--set=AUTOCOMMIT=off'];
+    const session = await openSession(['psql', ...options], server.env, idle);
+    await session.enter('\\timing on', 'Timing is on.');
     const change = block('sql name=it risk=mutating', 'DELETE FROM jobs;\nSELECT 1 / 0;');
     for (const way of ['typed', 'pasted'] as const) {
-      const text = await session.enter(copy(query), '(0 rows)', way);
-      expect(await begin(query + table).paste(text), text).toBe('`(0 rows)`');
-      await session.clear();
-      const ended = query.replace("'stuck'", "'stuck';");
-      const second = await session.enter(
-        copy(ended),
-        way === 'typed' ? commandEnd : '(0 rows)',
-        way,
-      );
-      expect(await begin(ended + table).paste(second), second).toBe('`(0 rows)`');
-      await session.clear();
-      await session.enter(copy(change), way === 'typed' ? commandEnd : 'by zero', way);
-      await session.enter("SELECT count(*) || ' left' FROM jobs;", '1 left\n(1 row)');
-      await session.clear();
+      for (const step of [query, query.replace("'stuck'", "'stuck';")]) {
+        const { forPsql, paste, read } = begin(
+          step + block('text expect', ' state\n-------\n(0 rows)'),
+        );
+        const text = await enterWhole(session, forPsql, way);
+        expect([await paste(text), read(text).isWhole], text).toEqual(['pass', true]);
+        expect(await paste(text.replace("'db-a'", "'db-c'")), text).toBe('other-value');
+      }
+      await enterWhole(session, begin(change).forPsql, way);
+      const { stdout } = await execa('psql', ['-XAtc', 'TABLE jobs'], { env: server.env });
+      expect(stdout).toBe('done|db-a');
+    }
+  });
+
+  test('that text leaves the reader’s own transaction as it is, and runs nothing in it', async () => {
+    const session = await openSession(['psql', '-X'], server.env, idle);
+    await session.enter('BEGIN; DELETE FROM jobs;', 'DELETE 1');
+    const change = block('sql name=it risk=mutating', "INSERT INTO jobs VALUES ('new');");
+    for (const way of ['typed', 'pasted'] as const)
+      for (const { forPsql, paste } of [begin(query + table), begin(change)]) {
+        const text = await enterWhole(session, forPsql, way);
+        expect(await paste(text), text).toEqual({ kind: 'busy' });
+        expect(text).toMatch(/postgres=\*#$/);
+      }
+    await session.enter("SELECT count(*) || ' inside' FROM jobs;", '0 inside\n(1 row)');
+    await session.enter("ROLLBACK; SELECT count(*) || ' left' FROM jobs;", '1 left\n(1 row)');
+  });
+
+  test('for another layout, the page names a setting that brings its own back', async () => {
+    const session = await openSession(['psql', '-X'], server.env, idle);
+    const sample = ' state | node\n-------+------\n done  | db-a\n(1 row)';
+    const { forPsql, paste } = begin(
+      block('sql name=it risk=read-only', 'SELECT * FROM jobs;') + block('text expect', sample),
+    );
+    const settings = ['x on', 'pset border 2', 'pset border 0', 'pset linestyle unicode', 'a'];
+    for (const setting of settings) {
+      await enterWhole(session, `\\${setting} ${commandEnd}`, 'typed');
+      const text = await enterWhole(session, forPsql, 'pasted');
+      const answer = await paste(text);
+      expect(answer, text).toMatchObject({ kind: 'layout' });
+      await enterWhole(session, (answer as { reset: string }).reset, 'typed');
+      expect(await paste(await enterWhole(session, forPsql, 'pasted'))).toBe('pass');
     }
   });
 

@@ -12,6 +12,7 @@ import type { Terminal } from '../../system/terminal.ts';
 import type { GuideRequest } from '../live/guide-request.ts';
 import { splitUndoRuns } from '../live/journal/changes.ts';
 import type { JournalWriter } from '../live/journal/file.ts';
+import { describeRest } from '../live/journal/outcome.ts';
 import type { EarlyEnd } from '../live/journal/recorder.ts';
 import { readStepStatuses, type StepStatus } from '../live/journal/step-history.ts';
 import { wrapText } from '../live/wrap-text.ts';
@@ -53,7 +54,10 @@ export async function finishGuide(request: GuideRequest, end: GuideEnd): Promise
   const leftOut = (report.leftOut ?? []).flatMap((each) =>
     wrapText(`Left out: ${describeOmission(each)}`, request.terminal.columns),
   );
-  const lines = [...epilogue, ...summary(results, request, early), ...leftOut];
+  const rest = describeRest(live.journal).flatMap((text) =>
+    wrapText(safeLine(`Not finished: ${text}.`), request.terminal.columns),
+  );
+  const lines = [...epilogue, ...summary(results, request, early), ...rest, ...leftOut];
   await request.terminal.print(`${lines.join('\n')}\n`);
   await tellAftermath(request.terminal, aftermath);
   if (early) return early.kind === 'fail' ? exitCodes.fail : exitCodes.handOver;

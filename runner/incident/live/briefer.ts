@@ -153,8 +153,12 @@ export class Briefer {
     }
   }
 
-  /** `probes`: asks the shell, instead of trusting what it said after the last step. */
-  async brief(turn: ReachedStep, probes: boolean): Promise<Brief> {
+  /** `probes`: asks the shell, instead of trusting what it said after the last step. `isOnWay` leaves out other branches. */
+  async brief(
+    turn: ReachedStep,
+    probes: boolean,
+    isOnWay: (step: Step) => boolean,
+  ): Promise<Brief> {
     const { journal, variables } = this.#of;
     const { step } = turn;
     const [steps, place] = [this.stepsAround(turn), this.placeOf(turn)];
@@ -183,7 +187,7 @@ export class Briefer {
       values: Object.fromEntries(known.map((name) => [name, this.#shown(name, view)])),
       directory: directory && variables.masker.mask(directory),
       place: isRead ? {} : whither.place,
-      above: describeAbove(steps.slice(0, steps.indexOf(step)), statuses, place),
+      above: describeAbove(steps.slice(0, steps.indexOf(step)).filter(isOnWay), statuses, place),
       warnings: [...history, ...whither.warnings, ...cautions].map((text) =>
         variables.masker.mask(text),
       ),

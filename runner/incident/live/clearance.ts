@@ -4,6 +4,7 @@ import { isUserError } from '../../errors.ts';
 import type { Leftover } from '../../model/leftover.ts';
 import type { PolicyDecision } from '../../model/policy.ts';
 import { isQuestion } from '../../model/question.ts';
+import type { Step } from '../../model/runbook.ts';
 import { decide, describeRefusal, findStepAhead, needsSecondPerson } from '../../run/consent.ts';
 import type { ReachedStep } from '../../run/step-controller.ts';
 import { createOverride } from '../log/holds/holds.ts';
@@ -15,6 +16,7 @@ import {
   type Obstacle,
   type Ruling,
 } from '../log/obstacles.ts';
+import { isBypassed } from '../log/progress.ts';
 import type { Approvals, OpenRequest } from './approvals/approvals.ts';
 import { describeRefused, type Refusal, type Refusals } from './approvals/refusals.ts';
 import type { ApprovalAnswer } from './approvals/request.ts';
@@ -59,7 +61,9 @@ export class Clearance {
 
   /** `probes`: asks the shell, instead of trusting what it said after the last step. */
   async assess(turn: ReachedStep, probes: boolean): Promise<Assessment> {
-    const brief = await this.#parts.briefer.brief(turn, probes);
+    const brief = await this.#parts.briefer.brief(turn, probes, (step) =>
+      this.#isOnWay(turn, step),
+    );
     const ruling = await this.#consultPolicy(turn);
     return await this.#weigh(turn, brief, await this.#gather(turn, brief, ruling));
   }
@@ -121,6 +125,13 @@ export class Clearance {
     this.override(assessment, answer.who);
     approvals.approve(answer.who, reply);
     return undefined;
+  }
+
+  #isOnWay({ file, elements }: ReachedStep, step: Step): boolean {
+    const replay = this.#parts.replay.read();
+    const isKnown = replay.library.findStep(file, step.id) !== undefined;
+    const hasRun = replay.visits.some((visit) => visit.file === file && visit.step.id === step.id);
+    return !isKnown || hasRun || !isBypassed(replay, { file, step }, elements);
   }
 
   #listObstacles(

@@ -25,10 +25,11 @@ export function describeObstacle(obstacle: Obstacle): readonly string[] {
   }
 }
 
-function describeHold({ step, reason, elements, isTornDown, values = {} }: Hold): string {
+function describeHold({ step, reason, elements, isTornDown, isStop, values = {} }: Hold): string {
   const turn = Object.values(elements).join(', ');
   const name = `Step \`${step.id}\`${turn && ` for ${turn}`}`;
   if (isTornDown) return `${name} belongs to Setup, and Teardown has run since`;
+  if (isStop) return `${name} has an answer that says to stop`;
   return {
     failed: `${name} has failed`,
     open: `${name} has output that nobody has confirmed`,

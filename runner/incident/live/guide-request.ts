@@ -26,6 +26,8 @@ export interface GuideCommandOptions extends PageOptions, PlanningOptions {
   readonly journal?: string;
   /** Those of `param` that the link of an alert has set. */
   readonly fromLink?: readonly string[];
+  /** The alert whose name or link the caller has given. */
+  readonly alertName?: string | undefined;
   /** The incident that a link has brought from a browser. */
   readonly incident?: SharedIncident;
   /** The journal that the key of a hand-over has brought from the target. */

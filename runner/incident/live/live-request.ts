@@ -7,6 +7,8 @@ import type { Found } from './journal/find.ts';
 export interface LiveOptions extends Pick<PageOptions, 'config'> {
   /** The path of the journal, in place of a new file in `.runbook/journal/`. */
   readonly journal?: string | undefined;
+  /** The alert for which the run is started. */
+  readonly alertName?: string | undefined;
   readonly rollback?: boolean;
   readonly undo?: boolean;
   /** The run is for practice, on the page's fixture. */

@@ -16,6 +16,7 @@ import { describeRefusal, findRefusedStep } from '../../run/consent.ts';
 import type { ReachedStep } from '../../run/step-controller.ts';
 import { listPageSteps } from '../../run/values/injection-guard.ts';
 import type { EntryOf, Start, Witness } from '../log/entries.ts';
+import { listUnfinished } from '../log/progress.ts';
 import { describeAftermath, openLibrary } from './aftermath.ts';
 import { Announcer } from './announcer.ts';
 import { Approvals } from './approvals/approvals.ts';
@@ -219,10 +220,17 @@ export class LiveRun {
     return notes.map((text) => this.variables.masker.mask(text));
   }
 
+  /** A post-mortem has no pages, so the journal keeps what they say about the states of the steps. */
+  #listUnfinished({ how, early }: LiveEnd): LiveEnd['unfinished'] {
+    const { undo, rollback } = this.#request.options;
+    if (how !== 'completed' || early || undo || rollback) return undefined;
+    return listUnfinished(this.replay.read()).map(({ step, state }) => ({ step: step.id, state }));
+  }
+
   /** Returns a sentence if the journal has no room for its end. The changes in effect matter all the more then. */
   #closeJournal(end: LiveEnd): string[] {
     try {
-      this.journal.write({ kind: 'close', ...end });
+      this.journal.write({ kind: 'close', ...end, unfinished: this.#listUnfinished(end) });
       return [];
     } catch (error) {
       if (!isHostTrouble(error)) throw error;
@@ -271,6 +279,7 @@ function openWriter(request: LiveRequest, witness: Witness): JournalWriter {
     practice: options.fixture || undefined,
     rollback: options.rollback || undefined,
     steps: stepDigests(listOwnSteps(plan)),
+    alertName: options.alertName ?? plan.alertName,
     alert: plan.alert && maskAlert(plan.alert, maskerOf(plan, io.env)),
   };
   const hint =

@@ -17,7 +17,9 @@ import { findDoubt } from './doubt.ts';
 import { type Doubt, type EntryOf, omitPaste, shortenOutput } from './entries.ts';
 import { explainMismatch } from './mismatch.ts';
 import { offerStep } from './offer.ts';
-import { readPaste } from './pasted-output.ts';
+import { type Paste, readPaste } from './pasted-output.ts';
+import { busyRefusal, composeForPsql } from './psql-command.ts';
+import { findLayoutReset } from './psql-layout.ts';
 import { Replay } from './replay.ts';
 import type { LoggedVisit } from './visit.ts';
 
@@ -35,9 +37,15 @@ export interface JudgedPaste {
   readonly problems: readonly string[];
   /** Captures that the reader must set in their shell. */
   readonly secrets: readonly string[];
-  /** The reader has pasted the command instead of its output. There are no entries then. */
-  readonly isCommand?: true;
+  /** Why the paste is no answer at all. There are no entries then. */
+  readonly objection?: Objection;
 }
+
+/** `empty`: it has no output, and does not show that the command has run. `busy`: psql was in a transaction. */
+export type Objection =
+  | { readonly kind: 'command' | 'empty' | 'busy' }
+  /** psql has printed another layout, which the commands in `reset` turn off. */
+  | { readonly kind: 'layout'; readonly reset: string };
 
 /** Judging a longer paste would block the page. */
 const charactersMax = 1_000_000;
@@ -56,10 +64,13 @@ export async function answerWithOutput(
   const offer = offerStep(replay, file, steps);
   const { values, needs } = offer;
   const paste = readPaste(pasted, steps, offer);
-  if (paste.isOnlyCommand) return { entries: [], problems: [], secrets: [], isCommand: true };
-
   const { output } = paste;
   const { problems, row, captured, ...verdict } = await judgeBlock(block, output, values);
+  const isUnknown =
+    verdict.outcome === 'fail' || step.decision?.rows[row ?? -1]?.when.kind === 'anything';
+  const objection = findObjection(step, paste, isUnknown);
+  if (objection) return { entries: [], problems: [], secrets: [], objection };
+
   const doubt =
     verdict.outcome === 'fail'
       ? undefined
@@ -84,18 +95,30 @@ export async function answerWithOutput(
         ...entry,
         source: 'paste' as const,
         outcome,
+        isWhole: paste.isWhole,
+        ...(paste.isForPsql && { command: composeForPsql(step, offer)?.text }),
         ...(doubt && { doubt: maskDoubt(doubt) }),
       };
       return { ...(isSecret ? omitPaste(result) : result), output: storedOutput };
     });
   return {
     entries: [...entries, ...(await reuseOutput(replay, entries, output))],
-    problems: explainMismatch(step, paste, isSecret ? {} : values, {
+    problems: explainMismatch(step, paste, values, {
       problems,
       mismatches: verdict.mismatches ?? [],
     }),
     secrets: Object.keys(captured).filter((name) => secrets.includes(name)),
   };
+}
+
+/** `isUnknown`: the page has no words for this output. */
+function findObjection(step: Step, paste: Paste, isUnknown: boolean): Objection | undefined {
+  const { output, runs, isOnlyCommand } = paste;
+  if (isOnlyCommand) return { kind: 'command' };
+  if (runs === 0 && output.trim() === '') return { kind: 'empty' };
+  if (output.split('\n').includes(busyRefusal)) return { kind: 'busy' };
+  const reset = isUnknown ? findLayoutReset(step, output) : undefined;
+  return reset === undefined ? undefined : { kind: 'layout', reset };
 }
 
 /** A doubt quotes the paste, and is stored with it. */
@@ -151,7 +174,7 @@ async function reuseOutput(
   const reused = next ? (await answerWithOutput(after, next, `${output}\n`)).entries : [];
   return reused
     .filter((each) => each.outcome === 'pass')
-    .map(({ output: _, ...entry }): Result => ({ ...entry, source: 'reuse' }));
+    .map(({ output: _, isWhole: __, ...entry }): Result => ({ ...entry, source: 'reuse' }));
 }
 
 /**
@@ -197,7 +220,13 @@ export function answerWithClick(
   row: number | undefined,
   captured: Values,
 ): readonly Result[] {
-  const { command } = offerStep(replay, file, steps);
+  const offer = offerStep(replay, file, steps);
+  const { command } = offer;
+  const forPsql = composeForPsql(steps[0], offer)?.text;
+  const last = replay.visits.findLast(
+    (visit) => visit.file === file && visit.step.id === steps[0].id,
+  );
+  const text = forPsql !== undefined && last?.entry.command === forPsql ? forPsql : command.text;
   return steps.map(({ id, decision }, index) => {
     const chosen = decision?.rows[row ?? -1];
     return {
@@ -209,7 +238,7 @@ export function answerWithClick(
       outcome: 'pass',
       ...(chosen && { row: describeWhen(chosen) }),
       ...(Object.keys(captured).length > 0 && { captured }),
-      ...(index === 0 && command.missing.length === 0 && { command: command.text }),
+      ...(index === 0 && command.missing.length === 0 && { command: text }),
     };
   });
 }

@@ -1,16 +1,18 @@
 // Says what a step will act on, and which answers have led there, so that a reader can check both before a destructive one.
 import type { Step } from '../../model/runbook.ts';
+import { classOf } from '../../model/step-class.ts';
+import type { PlacedStep } from '../../plan/walk/position.ts';
 import type { Values } from '../../plan/walk/state.ts';
 import { findParameter } from './needs.ts';
 import type { Offer } from './offer.ts';
 import type { Replay } from './replay.ts';
 import { pickDecidingLines } from './share.ts';
-import { findOutput, findOverruled, isDone, type LoggedVisit } from './visit.ts';
+import { findOverruled, findPaste, isDone, type LoggedVisit } from './visit.ts';
 
 export interface Basis {
   /** These are the values of the command, without the settings that have their defaults. */
   readonly objects: Values;
-  /** These are the steps that have captured one of them, and the last command. */
+  /** These are the steps that have captured one of them, the last check, and the last command. */
   readonly reasons: readonly Reason[];
 }
 
@@ -18,13 +20,17 @@ interface Reason {
   readonly step: Step;
   /** These lines of its output have decided. They are absent if nothing was pasted. */
   readonly lines: string | undefined;
+  /** This is when it got its result. */
+  readonly at: string;
+  /** Whether the paste had its command and the next prompt. It is absent if nothing was pasted, or the log does not say. */
+  readonly isWhole: boolean | undefined;
   /** The reader has gone on although the output was not as expected. */
   readonly hasFailed: boolean;
 }
 
 export function findBasis(
   { library, visits }: Replay,
-  file: string,
+  { file, step: goal }: PlacedStep,
   { needs, values }: Offer,
 ): Basis {
   const page = library.getPage(file);
@@ -37,20 +43,26 @@ export function findBasis(
   const sources = needs.map(({ name, list = name }) =>
     done.findLast(({ entry }) => entry.kind === 'result' && entry.captured?.[list] !== undefined),
   );
-  const last = visits.findLast(({ entry, step }) => entry.kind === 'result' && !step.isByHand);
+  const commands = visits.filter(
+    ({ entry, step }) => entry.kind === 'result' && !step.isByHand && step.id !== goal.id,
+  );
+  // A check may be followed by a preparation, such as a backup, whose output has decided nothing.
+  const check = commands.findLast(({ step }) => classOf(step) === 'read-only');
+  const deciding = [...sources, check, commands.at(-1)];
   const reasons = visits
-    .filter((visit) => (sources.includes(visit) || visit === last) && !visit.step.isByHand)
+    .filter((visit) => deciding.includes(visit) && !visit.step.isByHand)
     .map((visit) => {
       const { entry } = findOverruled(visits, visit) ?? visit;
       const hasFailed = entry.kind === 'result' && entry.outcome === 'fail';
-      return { step: visit.step, lines: findLines(visits, visit), hasFailed };
+      const { at = entry.at, isWhole } = findPaste(visits, visit) ?? {};
+      return { step: visit.step, lines: findLines(visits, visit), at, isWhole, hasFailed };
     });
   return { objects: Object.fromEntries(objects), reasons };
 }
 
 function findLines(visits: readonly LoggedVisit[], visit: LoggedVisit): string | undefined {
   const { entry, step, before } = visit;
-  const output = findOutput(visits, visit);
+  const output = findPaste(visits, visit)?.output;
   if (entry.kind !== 'result' || output === undefined) return undefined;
   // No line has matched if the row is `anything else`, or if the step expects no text.
   return (

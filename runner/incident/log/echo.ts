@@ -35,7 +35,7 @@ export function listScriptLines({ above, code, below }: Script): readonly Script
 
 /** A terminal wraps a line anywhere, and a person who types a command indents, quotes and ends it in their own way. */
 export function squeeze(text: string): string {
-  return text.replaceAll(/[\s"';]|\\$/g, '');
+  return text.replaceAll(/[\s"';\\]/g, '');
 }
 
 /** Returns the lines that may be typed when those before `from` have been: the optional ones, and the next required one. */

@@ -80,9 +80,9 @@ const approvalSchema = z.object({
   lifts: z.optional(z.array(time)),
 });
 
-/** A doubt is the reason why the reader was asked about a paste. */
+/** A doubt is the reason why the reader was asked about a paste. Only stored logs still have `cut` and `unnamed`. */
 const doubtSchema = z.discriminatedUnion('kind', [
-  /** Any text would have given this result, so it may not be the output of this command at all. */
+  /** The log does not say why, as after the paste was deleted. */
   z.object({ kind: z.literal('unrecognized') }),
   /** The paste has several runs of a command that is not read-only. */
   z.object({ kind: z.literal('repeated') }),
@@ -106,6 +106,17 @@ const doubtSchema = z.discriminatedUnion('kind', [
  * have changed since. `other-row`: its answer leads elsewhere.
  */
 const holdReasonSchema = z.enum(['failed', 'open', 'missing', 'other-values', 'other-row']);
+
+/** These keep a walk that is over from having reached the end of its page. The one that matters most comes first. */
+export const unfinishedStates = [
+  'failed',
+  'stopped',
+  'open',
+  'outdated',
+  'postponed',
+  'skipped',
+] as const;
+const unfinishedSchema = z.enum(unfinishedStates);
 
 export const entrySchema = z.discriminatedUnion('kind', [
   /** A value was typed into a field of the page `file`, where an empty one removes it. With `source`, the runner got it. */
@@ -156,6 +167,8 @@ export const entrySchema = z.discriminatedUnion('kind', [
     command: z.optional(z.string()),
     output: z.optional(z.string()),
     doubt: z.optional(doubtSchema),
+    /** Whether the paste had the command above its output, and the next prompt below it. */
+    isWhole: z.optional(z.boolean()),
     /** Why the step did not pass, or why the operator has skipped it. */
     reason: z.optional(z.string()),
     /** With `skip`, an earlier result of the step stands as it is. Without it, the operator has accepted that result. */
@@ -218,13 +231,25 @@ export const entrySchema = z.discriminatedUnion('kind', [
     early: z.optional(
       z.object({ kind: z.enum(['fail', 'escalation']), step: z.string(), reason: z.string() }),
     ),
+    /** What is left although the steps are over, as the pages of that time had it. */
+    unfinished: z.optional(z.array(z.object({ step: line, state: unfinishedSchema }))),
   }),
   /** A person has written this down, at the step that they had come to. */
   z.object({ ...common, kind: z.literal('note'), text: line, step: z.optional(line) }),
   /** A reader has given their name, so the entries that follow are theirs. */
   z.object({ ...common, kind: z.literal('name'), who: line }),
-  /** A reader has named the second person of a step. */
-  z.object({ ...common, kind: z.literal('approval'), step: line, who: line }),
+  /** A reader has named the second person of a step, or has said why they go on alone. Release 0.5.0 has only a name. */
+  z.object({
+    ...common,
+    kind: z.literal('approval'),
+    file: z.optional(line),
+    step: line,
+    who: z.optional(line),
+    alone: z.optional(line),
+    values: z.optional(values),
+  }),
+  /** A reader has seen what a destructive step acts on, and has asked for its command. */
+  z.object({ ...placed, kind: z.literal('consent'), values }),
   /** A person who was asked to approve the step has said no. `subject` is a short hash of the step and its values. */
   z.object({ ...placed, kind: z.literal('refusal'), who: line, reason: line, subject: line }),
   /** The operator has typed a command that is on no page, at this step of one. It is about to run. */
@@ -279,6 +304,8 @@ export const startSchema = z.object({
   rollback: flag,
   /** By step, a hash of its commands and expectations, so that later edits can be named. */
   steps: z.record(z.string(), z.string()),
+  /** The alert for which the run was started. */
+  alertName: z.optional(z.string().check(z.maxLength(200))),
   /** The labels that linked pages ask for, and the parameters that only have their defaults. */
   alert: z.optional(
     z.object({ labels: z.record(line, z.nullable(z.string())), defaults: z.array(name) }),

@@ -16,10 +16,10 @@ export {
   confirmOutput,
   findRepetition,
   listQuestions,
+  type Objection,
 } from './answer.ts';
 export { findBasis } from './basis.ts';
 export { refuseCapture } from './captures.ts';
-export { listUnmentioned } from './doubt.ts';
 export {
   type Doubt,
   type Entry,
@@ -30,19 +30,23 @@ export {
   parseIncident,
   type SharedIncident,
 } from './entries.ts';
+export { describeField, type Field, tidyAnswer } from './field.ts';
+export { findApproval } from './grants.ts';
 export { createOverride, hasFailed } from './holds/holds.ts';
 export type { Hold } from './holds/way.ts';
 export { readIncidentText, relocateIncident } from './journal.ts';
 export { SiteLibrary } from './library.ts';
 export { decodeIncident, encodeIncident, incidentFragment } from './link.ts';
-export { findHolds } from './obstacles.ts';
-export { assessOffer, findResult, type Offer, offerStep } from './offer.ts';
+export { findHolds, type Obstacle } from './obstacles.ts';
+export { assessOffer, type Offer, offerStep, readOfferStatus } from './offer.ts';
 export { findCleanup, findHoldAhead, findReturn, listAwaited, listSubjects } from './outlook.ts';
 export { findMissingProgram } from './pasted-output.ts';
 export { writeLog } from './post-mortem.ts';
-export { commandEnd, listPsqlValues, wrapForPsql } from './psql-command.ts';
+export { isOver, listUnfinished, sumUpSteps } from './progress.ts';
+export { composeForPsql, listPsqlValues } from './psql-command.ts';
 export { Replay } from './replay.ts';
 export { omitSecrets, shareIncident } from './share.ts';
-export { readStanding } from './step-state.ts';
+export type { StepState, StepStatus } from './step-state.ts';
+export { agreesWith, isOpenWork, listLinkedValues } from './subject.ts';
 export { findSuggestedChoice, omitAnswers } from './suggestions.ts';
-export { findOutput, isDone, type LoggedVisit } from './visit.ts';
+export { findPaste, isDone, type LoggedVisit } from './visit.ts';

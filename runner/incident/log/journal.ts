@@ -81,12 +81,13 @@ export function readFirstValues({ entries }: Pick<Journal, 'entries'>): Values {
 
 /** Returns the incident as a reader continues it, without masked values and without what only concerns the runner's shell. */
 export function toIncident(journal: Journal): Incident {
-  const { at, file, alert } = journal.start;
+  const { at, file, alert, alertName } = journal.start;
   const entries = nameLeads(journal).flatMap(shareEntry);
   return {
     format: 1,
     startedAt: at,
     file,
+    alert: alertName,
     labels: pickKnown(alert?.labels ?? {}),
     values: pickKnown(readFirstValues(journal)),
     entries,

@@ -2,6 +2,7 @@
 import { allSteps, findHeading, includeUndos, stepsBelow } from '../../model/outline.ts';
 import type { Procedure, Route } from '../../model/route.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
+import type { Exposure } from '../../page/check/taint/hazard.ts';
 import { type Library, linkKey } from '../../plan/library.ts';
 import { ownCourse, planRoute } from '../../plan/route.ts';
 import { secretNames } from '../../plan/secrets.ts';
@@ -14,6 +15,8 @@ export interface PublishedPage extends Runbook {
   readonly url: string;
   /** This maps each link of a row to the file that it means. */
   readonly links: Readonly<Record<string, string>>;
+  /** By step and variable, these are the places at which a value could be read as code. */
+  readonly exposures: Readonly<Record<string, Readonly<Record<string, readonly Exposure[]>>>>;
 }
 
 export class PageLibrary<Page extends Runbook = Runbook> implements Library {

@@ -1,10 +1,12 @@
-// Says in a reader's words why pasted output is not as expected. The judge's own messages quote the page's source.
+// Says in a reader's words why pasted output is not as expected. The judge's own messages quote the page's source, so
+// these sentences are made from the data of each mismatch: its kind, and the line of the page that it is about.
 import type { PastedVerdict } from '../../judge/judge-pasted.ts';
 import { hasWording } from '../../judge/judged-lines.ts';
+import { findInLine } from '../../judge/matchers/find-in-line.ts';
 import { matchLine } from '../../judge/matchers/match-line.ts';
-import { unset } from '../../judge/matchers/placeholder.ts';
 import { findRowInLine } from '../../judge/matchers/row-line.ts';
 import { quoteValue } from '../../judge/printable.ts';
+import { findRefusal } from '../../judge/refusal.ts';
 import { listPlaceholders } from '../../judge/validate-value.ts';
 import { describeCondition } from '../../model/describe-condition.ts';
 import type { Placeholder, TextLine, ValueType } from '../../model/expectation.ts';
@@ -41,15 +43,25 @@ export function explainMismatch(
   if (problems.length === 0) return [];
   if (runs === 0 && otherCommand !== undefined)
     return [`This is the output of ${quoteValue(otherCommand)}, and not of this step's command`];
-  const messages = mismatches.length > 0 ? mismatches.map(describeMismatch) : problems;
-  const reworded = messages.map((message) => reword(message, step, values));
-  const other = findOtherValue(step, output.split('\n'), values);
-  if (other === undefined) return reworded;
+  const lines = output.split('\n');
+  const other = findOtherValue(step, lines, values);
+  const refusal = findRefusal(step.refusals, output);
   // A refusal has a reason of its own, and any other message would only say the same again.
-  const refusals = reworded.filter((text) =>
-    step.refusals?.some((start) => text.startsWith(start)),
-  );
-  return [other, ...refusals];
+  if (other !== undefined || refusal !== undefined) return [other ?? [], refusal ?? []].flat();
+  if (mismatches.length === 0) return problems;
+  const unknown = findUnknownName(step, values);
+  if (unknown !== undefined)
+    return [`The page needs a value for ${unknown} in order to check this output`];
+  return mismatches.map((mismatch) => describeMismatch(mismatch, step, lines, values));
+}
+
+/** Returns a variable that the step compares its output with, and that neither has a value nor is captured there. */
+function findUnknownName(step: Step, values: Values): string | undefined {
+  const placeholders = listPlaceholders(step);
+  return placeholders
+    .flatMap(operandsOf)
+    .flatMap((operand) => (operand.kind === 'variable' ? operand.name : []))
+    .find((name) => !(name in values) && !placeholders.some(({ capture }) => capture === name));
 }
 
 /** Finds a line of a sample or of a row that the output has, but with another value in the place of a variable. */
@@ -95,36 +107,54 @@ function openPiece(piece: string | Placeholder, values: Values): string | Placeh
   return { type: values[capture].includes(' ') ? 'any' : 'word', capture, source: piece.source };
 }
 
-/** Returns a sentence without the syntax of jq filters and regular expressions. */
-function describeMismatch({ expectation, message }: Mismatch): string {
-  if (expectation === 'regex') return 'The output does not match the exact condition';
-  if (expectation === 'jq') return 'The output does not pass a filter of the exact condition';
-  return message;
+/** Returns a sentence without the syntax of placeholders, jq filters and regular expressions. */
+function describeMismatch(
+  { expectation, span, message }: Mismatch,
+  step: Step,
+  lines: readonly string[],
+  values: Values,
+): string {
+  const wanted = step.expectations
+    .flatMap((each) => (each.kind === 'text' || each.kind === 'absent' ? each.lines : []))
+    .filter((line) => line.kind === 'pieces')
+    .find(({ line }) => line === span.line);
+  switch (expectation) {
+    case 'regex':
+      return 'The output does not match the exact condition';
+    case 'jq':
+      return 'The output does not pass a filter of the exact condition';
+    case 'text':
+      return wanted ? describeMissingLine(wanted, lines, values) : message;
+    case 'absent': {
+      const found =
+        wanted && lines.find((line) => findInLine(wanted, line, values).kind === 'found');
+      return found === undefined ? message : `The line ${quoteValue(found)} must not appear`;
+    }
+    default:
+      return message;
+  }
 }
 
-/** Replaces the syntax of placeholders in a message. */
-function reword(message: string, step: Step, values: Values): string {
-  const placeholders = listPlaceholders(step);
-  const unknown = placeholders
-    .flatMap((each) =>
-      operandsOf(each).filter((operand) => message.includes(unset(operand, each.source))),
-    )
-    .at(0);
-  if (unknown?.kind === 'variable')
-    return `The page needs a value for ${unknown.name} in order to check this output`;
-  let text = message;
-  for (const placeholder of placeholders) {
-    const value = values[nameCompared(placeholder) ?? '']?.replaceAll('`', "'");
-    const alone = value === undefined ? describeValue(placeholder, values) : `\`${value}\``;
-    text = text
-      .replaceAll(`\`${placeholder.source}\``, () => alone)
-      .replaceAll(placeholder.source, () => value ?? '…');
-  }
-  return text;
+function describeMissingLine(wanted: PiecesLine, lines: readonly string[], values: Values): string {
+  const matches = lines.map((line) => matchLine(wanted, line, values));
+  const [rejected] = matches.flatMap(
+    (match) => (match.kind === 'mismatch' && match.rejected) || [],
+  );
+  const shown = wanted.pieces.map((piece) =>
+    typeof piece === 'string' ? piece : (values[nameCompared(piece) ?? ''] ?? '…'),
+  );
+  const line = quoteValue(shown.join('').trim());
+  if (matches.some(({ kind }) => kind === 'match'))
+    return `The line ${line} stands in another place than in the example`;
+  if (rejected === undefined) return `The output has no line ${line}`;
+  return `Unexpected ${quoteValue(rejected.text)}, expected ${describeValue(rejected.placeholder, values)}`;
 }
 
 /** Says what a placeholder accepts, as in "a number below 5". */
-function describeValue({ type, condition }: Placeholder, values: Values): string {
+function describeValue(placeholder: Placeholder, values: Values): string {
+  const { type, condition } = placeholder;
+  const compared = values[nameCompared(placeholder) ?? ''];
+  if (compared !== undefined) return quoteValue(compared);
   if (condition === undefined) return nouns[type];
   const limit = describeCondition(condition)
     .replaceAll(/\$(\w+)/g, (_, name: string) => values[name] ?? name)

@@ -3,18 +3,23 @@
 import { fillVariables } from '../../model/instruction.ts';
 import { allSteps } from '../../model/outline.ts';
 import type { Parameter } from '../../model/parameter.ts';
-import type { Runbook, Step } from '../../model/runbook.ts';
-import { classifyLabel, TaintTracker } from '../../page/check/taint/tracker.ts';
+import type { Step } from '../../model/runbook.ts';
+import { classOf } from '../../model/step-class.ts';
+import { findExposedHazard } from '../../page/check/taint/hazard.ts';
+import { classifyLabel } from '../../page/check/taint/origin.ts';
 import { secretNames } from '../../plan/secrets.ts';
 import type { Values } from '../../plan/walk/state.ts';
 import { refuseCapture } from './captures.ts';
 import { type Command, composeCommand, type Need } from './command.ts';
-import { haveSameElements, isAt, type WalkCursor } from './cursor.ts';
+import { isAt, type WalkCursor } from './cursor.ts';
 import { findFlaw } from './flaw.ts';
+import { findApproval, hasConsent } from './grants.ts';
+import type { PublishedPage } from './library.ts';
 import { describeDialect, findParameter, listNeeds } from './needs.ts';
 import { assessStep, type Obstacle } from './obstacles.ts';
 import type { Replay } from './replay.ts';
-import { isDone, type LoggedVisit } from './visit.ts';
+import { readStepStatus, type StepStatus } from './step-state.ts';
+import { isDone } from './visit.ts';
 
 export interface Offer {
   readonly cursor: WalkCursor;
@@ -46,7 +51,7 @@ export function offerStep(
     const value = readValue(need, cursor, parameter);
     if (value === undefined) continue;
     const flaw =
-      findFlaw(value, parameter ?? {}) ?? findHazard(replay, page, whole, { name, value });
+      findFlaw(value, parameter ?? {}) ?? findHazard(replay, page, steps, { name, value });
     if (flaw === undefined) values[name] = value;
     else refusals[name] = flaw;
   }
@@ -62,15 +67,24 @@ export function offerStep(
   return { cursor, needs: required, values, refusals, command: { ...command, text } };
 }
 
-/** Returns what stands between the offered steps and their start. A page knows no policy but its own attributes. */
+/**
+ * Returns what stands between the offered steps and their start. A page knows no policy but its own attributes. Whoever
+ * copies a command consents to it, unless it is destructive.
+ */
 export function assessOffer(
   replay: Replay,
   file: string,
   steps: readonly [Step, ...Step[]],
-  { cursor, command }: Offer,
+  { cursor, command, values }: Offer,
 ): readonly Obstacle[] {
+  const place = { file, step: steps[0] };
   const ruling = { needsSecondPerson: steps.some((step) => step.needsSecondPerson) };
-  return assessStep(replay, { file, steps, cursor }, { lacking: command.missing, ruling });
+  const isDestructive = steps.some((step) => classOf(step) === 'destructive');
+  const granted = {
+    hasConsent: !isDestructive || hasConsent(replay, place, values),
+    hasSecondPerson: findApproval(replay, place, values) !== undefined,
+  };
+  return assessStep(replay, { file, steps, cursor }, { lacking: command.missing, ruling, granted });
 }
 
 /** Returns the value of a variable, or its default. The element of a loop has a value only inside that loop. */
@@ -86,8 +100,8 @@ function readValue(
 /** Says why a label or captured output would not stay data in this step. It is the check that the runner makes. */
 function findHazard(
   replay: Replay,
-  page: Runbook,
-  step: Step,
+  page: PublishedPage,
+  steps: readonly Step[],
   { name, value }: { readonly name: string; readonly value: string },
 ): string | undefined {
   const isTyped = replay.typed.has(`${name}=${value}`);
@@ -102,38 +116,22 @@ function findHazard(
     ({ entry }) => entry.kind === 'result' && entry.captured?.[name] === value,
   );
   const isOutput = parameter === undefined || (isCaptured && !parameter.pattern);
-  const tracker = new TaintTracker();
-  tracker.set(name, value, isOutput ? 'output' : classifyLabel(parameter, value));
-  // A reader also copies the steps that the runner skips or leaves to a person.
-  const { skipReason: _, ...copied } = step;
-  const found = tracker.follow({ ...copied, isByHand: false });
+  const origin = isOutput ? 'output' : classifyLabel(parameter, value);
+  const exposures = steps.flatMap(({ id }) => page.exposures[id]?.[name] ?? []);
+  const found = origin && findExposedHazard(exposures, { name, value, origin });
   return found && `\`${found.reader}\` would read its ${found.hazard} as code`;
 }
 
-/** Returns the last result of the step, if it was made with the values that the step has now and is not due again. */
-export function findResult(
+/** Returns the state of the offered step in the turn of its cursor. A result says nothing once the step is due again. */
+export function readOfferStatus(
   replay: Replay,
   file: string,
   step: Step,
-  { cursor, needs }: Offer,
-): LoggedVisit | undefined {
-  const results = replay.visits.filter(
-    (visit) => visit.entry.kind === 'result' && visit.file === file,
-  );
-  const visit = results.findLast(
-    (each) => each.step.id === step.id && haveSameElements(each.before, cursor),
-  );
-  if (visit === undefined) return undefined;
-  // The step may have captured the value itself, so the one after the visit counts too.
-  const isSame = needs.every(({ name }) =>
-    [visit.before.variables[name], visit.variables[name]].includes(cursor.variables[name]),
-  );
-  const isUndone = results
-    .slice(results.indexOf(visit))
-    .some(
-      (each) =>
-        each.step.id === step.undo?.id && isDone(each) && haveSameElements(each.before, cursor),
-    );
-  const isDue = isAt(replay.cursor, file, step.id) && isDone(visit);
-  return isSame && !isUndone && !isDue ? visit : undefined;
+  { cursor }: Offer,
+): StepStatus {
+  const elements = cursor.position?.elements ?? {};
+  const status = readStepStatus(replay, { file, step }, elements, cursor.variables);
+  const { state, visit } = status;
+  const isDue = isAt(replay.cursor, file, step.id) && visit !== undefined && isDone(visit);
+  return isDue && state !== 'outdated' ? { state: 'not-done' } : status;
 }

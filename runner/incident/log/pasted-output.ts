@@ -1,9 +1,10 @@
 // Finds the output of a command in what a reader has copied from a terminal.
 import { usesPsql } from '../../judge/notices.ts';
 import type { Step } from '../../model/runbook.ts';
-import { listScriptLines, type Script, type ScriptLine } from './echo.ts';
+import { listScriptLines, type Script, type ScriptLine, squeeze } from './echo.ts';
 import type { Offer } from './offer.ts';
-import { type PsqlStep, wrapForPsql } from './psql-command.ts';
+import { composeForPsql, type PsqlStep } from './psql-command.ts';
+import { omitTiming } from './psql-layout.ts';
 import { isComplete, readTranscript, type Transcript, type Turn } from './transcript.ts';
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: a color code begins with the escape character
@@ -21,8 +22,8 @@ export interface Paste {
   readonly runs: number;
   /** The paste has the output of this other command, or of only this part of the step's own. */
   readonly otherCommand: string | undefined;
-  /** The last line of the output is complete, because a line break follows it. */
-  readonly hasLineEnd: boolean;
+  /** It shows the text for an open psql, and not that for a shell. */
+  readonly isForPsql?: true;
   /** It has all lines of the command above the output, and the next prompt below it. */
   readonly isWhole: boolean;
   /** It ends with the command, which is what the clipboard holds after Copy. One that has printed nothing is followed by a prompt. */
@@ -36,25 +37,24 @@ export interface Paste {
 export function readPaste(
   pasted: string,
   steps: readonly (PsqlStep & Pick<Step, 'language'>)[],
-  offer: Pick<Offer, 'command' | 'values'>,
+  offer: Pick<Offer, 'command' | 'values' | 'needs'>,
 ): Paste {
   const text = pasted.replaceAll(colorCode, '').replaceAll(/\r\n?/g, '\n');
-  const lines = text.trimEnd().split('\n');
+  const lines = omitTiming(steps, text).trimEnd().split('\n');
   const read = (spelling: Script): Paste => {
     const script = listScriptLines(spelling);
-    const transcript = readTranscript(trimEnds(lines), script, steps.some(usesPsql));
-    return findOutput(transcript, script, /\n\s*$/.test(text));
+    return findOutput(readTranscript(trimEnds(lines), script, steps.some(usesPsql)), script);
   };
   // The text for an open psql has lines around the code, which would otherwise count as other commands.
-  const inPsql = steps.flatMap(listPsqlScripts).map(read)[0];
-  if (inPsql?.isWhole) return inPsql;
+  for (const step of steps) {
+    const { above = [], below = [] } = composeForPsql(step, offer) ?? {};
+    const paste =
+      below.length > 0 ? read({ above, code: step.code.split('\n'), below }) : undefined;
+    const hasEnd = paste?.typed.some((line) => squeeze(line).endsWith(squeeze(below.join(''))));
+    if (paste && hasEnd) return { ...paste, isForPsql: true };
+  }
   const [copied, ...others] = listScripts(steps, offer).map(read) as [Paste, ...Paste[]];
   return copied.runs > 0 ? copied : (others.find(({ runs }) => runs > 0) ?? copied);
-}
-
-function listPsqlScripts(step: PsqlStep): readonly Script[] {
-  const lines = wrapForPsql(step);
-  return lines ? [{ above: [lines[0]], code: lines[1].split('\n'), below: [lines[2]] }] : [];
 }
 
 function trimEnds(lines: readonly string[]): readonly string[] {
@@ -83,11 +83,7 @@ function listScripts(
   ];
 }
 
-function findOutput(
-  { head, turns, isClosed }: Transcript,
-  script: readonly ScriptLine[],
-  endsWithLineBreak: boolean,
-): Paste {
+function findOutput({ head, turns, isClosed }: Transcript, script: readonly ScriptLine[]): Paste {
   const runs = turns.filter((turn) => isComplete(turn, script));
   const others = turns.filter(
     (turn, at) => !runs.includes(turn) && hasOutput(turn) && !startsPsql(turn, turns[at + 1]),
@@ -105,7 +101,6 @@ function findOutput(
     typed: turns.slice(0, until).flatMap(({ typed }) => typed),
     runs: runs.length,
     otherCommand: other?.command,
-    hasLineEnd: isFollowed || endsWithLineBreak,
     isWhole: isFollowed && judged?.echoed?.length === script.length,
     isOnlyCommand: runs.length > 0 && !isFollowed && output.trim() === '',
   };

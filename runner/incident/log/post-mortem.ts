@@ -3,10 +3,12 @@ import { maskForms } from '../../mask/secrets.ts';
 import { type DecisionRow, describeWhen } from '../../model/decision.ts';
 import type { Placeholder } from '../../model/expectation.ts';
 import type { Values } from '../../plan/walk/state.ts';
-import type { WalkCursor } from './cursor.ts';
+import { findApproval } from './grants.ts';
 import { offerStep } from './offer.ts';
+import { listUnfinished } from './progress.ts';
 import type { Replay } from './replay.ts';
 import {
+  describeUnfinished,
   listValues,
   quoteCode,
   type StepEntry,
@@ -14,11 +16,11 @@ import {
   writeItem,
   writeTimeline,
 } from './timeline.ts';
-import { findOverruled, isDisputed, type LoggedVisit } from './visit.ts';
+import { findOverruled, findPaste, isDisputed, type LoggedVisit } from './visit.ts';
 
 /** Returns the whole log. `origin` completes the addresses of pages. */
 export function writeLog(replay: Replay, origin: string): string {
-  const { incident, library, cursor } = replay;
+  const { incident, library } = replay;
   const { title, url } = library.getPage(incident.file);
   const given = listValues({ ...incident.labels, ...incident.values });
   const cause = incident.alert === undefined ? 'Started' : `Alert ${quoteCode(incident.alert)}`;
@@ -26,17 +28,20 @@ export function writeLog(replay: Replay, origin: string): string {
     `## [${title}](${origin}${url})\n`,
     writeItem(incident.startedAt, `${cause}${given && `: ${given}`}`),
     ...writeTimeline(incident.entries, (entry) => readFacts(replay, entry, origin)),
-    `\n${describeCursor(cursor)}\n`,
+    `\n${describeCursor(replay)}\n`,
   ].join('\n');
 }
 
 /** Returns the last line of the log, which says where the incident stands. */
-function describeCursor({ position, halt }: WalkCursor): string {
+function describeCursor(replay: Replay): string {
+  const { position, halt } = replay.cursor;
   if (position) {
     const { title, id } = position.step;
     return `Next: ${position.undoes ? nameUndo(title) : title} (${quoteCode(id)})`;
   }
   if (halt) return `Stopped: ${quoteCode(halt.reason)}`;
+  const left = listUnfinished(replay).map(({ step, state }) => ({ step: step.id, state }));
+  if (left.length > 0) return `Not finished: ${describeUnfinished(left)}.`;
   return 'Reached the end of the runbook.';
 }
 
@@ -53,12 +58,26 @@ function readFacts(replay: Replay, entry: StepEntry, origin: string): StepFacts 
   const row = visit.step.decision?.rows[visit.row ?? -1];
   return {
     name,
-    override,
+    override: override + (lacksSecondPerson(replay, visit) ? '. No second person was named' : ''),
     command:
       entry.command ?? offerStep(replay, visit.file, [visit.step], visit.before).command.text,
     row: row && describeRow(row, visit.variables),
     isOutOfOrder: visit.isOutOfOrder,
   };
+}
+
+/** A page cannot keep a reader from running a command, so the log says that they have done it alone. */
+function lacksSecondPerson(replay: Replay, visit: LoggedVisit): boolean {
+  const { entry, file, step, before } = visit;
+  const at = replay.visits.indexOf(visit);
+  if (!step.needsSecondPerson || entry.kind !== 'result' || entry.source === 'runner') return false;
+  // A click that answers a paste belongs to the same run of the command.
+  if (at < 0 || (findPaste(replay.visits, visit) ?? entry) !== entry) return false;
+  const grants = replay.grants.filter((grant) => grant.at <= at);
+  // The approvals of release 0.5.0 have no values.
+  if (grants.some((grant) => grant.entry.step === step.id && !grant.entry.values)) return false;
+  const { values } = offerStep(replay, file, [step], before);
+  return !findApproval({ grants, visits: replay.visits.slice(0, at) }, visit, values);
 }
 
 /** Returns the output that a click has gone on against, or that stood open when a jump left its step. */

@@ -1,8 +1,11 @@
 // Reduces a page to what a browser needs to follow it.
 
+import { allSteps, includeUndos } from '../../model/outline.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
 import type { ShellFacts } from '../../model/shell-facts.ts';
+import { usedNames } from '../../model/used-names.ts';
 import { withRecognisedChanges } from '../../page/check/changes/recognise.ts';
+import { listExposures } from '../../page/check/taint/tracker.ts';
 import { outgoingLinks } from '../../plan/library.ts';
 import type { PublishedPage } from './library.ts';
 
@@ -17,7 +20,28 @@ export function publishPage(
     steps: section.steps.map(trimStep),
   }));
   const links = outgoingLinks(page).map((link) => [link, findFile(link) ?? '']);
-  return { ...page, sections, url, links: Object.fromEntries(links) };
+  const exposures = indexExposures(page);
+  return { ...page, sections, url, links: Object.fromEntries(links), exposures };
+}
+
+/** A browser has no parser for the shell. A reader also copies the steps that the runner skips or leaves to a person. */
+function indexExposures(page: Runbook): PublishedPage['exposures'] {
+  const steps = includeUndos(allSteps(page));
+  const byStep = steps.flatMap((step, at) => {
+    // The commands of a transcript are copied together, so a value may pass from one to the next.
+    const first = steps.findLastIndex((other, index) => index < at && !other.mergesStderr) + 1;
+    const copied = step.mergesStderr ? steps.slice(first, at + 1) : [step];
+    const code = copied.map((each) => (each.language === 'shell' ? each.code : each.command));
+    const text = code.join('\n');
+    const byName = [...new Set(text.match(/[A-Za-z_]\w*/g))]
+      .filter(
+        (name) => copied.some((each) => usedNames(each).includes(name)) || /^[A-Z_\d]+$/.test(name),
+      )
+      .map((name) => [name, listExposures(text, name)] as const)
+      .filter(([, places]) => places.length > 0);
+    return byName.length > 0 ? [[step.id, Object.fromEntries(byName)] as const] : [];
+  });
+  return Object.fromEntries(byStep);
 }
 
 /** The browser shows no positions, and equal ones compress well. A row's last cell is also its title. */

@@ -24,7 +24,14 @@ import {
 import type { Entry, EntryOf, Incident } from './entries.ts';
 import type { PageLibrary, SiteLibrary } from './library.ts';
 import { findParameter } from './needs.ts';
-import { isDone, isRolledBack, type LoggedJump, type LoggedVisit } from './visit.ts';
+import {
+  isDone,
+  isRolledBack,
+  type LoggedEdit,
+  type LoggedGrant,
+  type LoggedJump,
+  type LoggedVisit,
+} from './visit.ts';
 
 export class Replay<Pages extends PageLibrary = SiteLibrary> {
   readonly library: Pages;
@@ -34,6 +41,9 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
   visits: readonly LoggedVisit[] = [];
   /** These are all jumps in their order, without those after a result that was withdrawn. */
   jumps: readonly LoggedJump[] = [];
+  /** These are the reader's consents and approvals in their order, without those after a result that was withdrawn. */
+  grants: readonly LoggedGrant[] = [];
+  readonly edits: LoggedEdit[] = [];
   readonly tornDownAt = new Map<string, number>();
   /** An entry is missing here if the pages no longer have its step. */
   readonly byEntry = new Map<Entry, LoggedVisit>();
@@ -103,6 +113,7 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
   #takeEntry(entry: Entry): void {
     switch (entry.kind) {
       case 'value':
+        this.edits.push({ name: entry.name, isTyped: !entry.source, at: this.visits.length });
         if (entry.source) this.#takeRunnerValue(entry);
         else this.#takeValue(entry);
         return;
@@ -115,17 +126,21 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
         this.#withdraw();
         return;
       case 'import':
-        // Somebody else has typed all that came before.
+        // Somebody else has typed all that came before, and has seen what they consented to.
         this.typed.clear();
+        this.grants = this.grants.filter((grant) => grant.entry.kind !== 'consent');
         return;
       case 'resume':
         this.#isUndoing = entry.mode === 'undo';
         if (entry.mode === 'steps') this.#resume();
         return;
+      case 'approval':
+      case 'consent':
+        this.grants = [...this.grants, { entry, at: this.visits.length }];
+        return;
       case 'close':
       case 'note':
       case 'name':
-      case 'approval':
       case 'refusal':
       case 'command':
       case 'output':
@@ -135,11 +150,22 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
     }
   }
 
-  /** A try that was rolled back needs no undo before the next one. */
+  /** A try that was rolled back needs no undo before the next one. A hand-over by a link or a file goes on at the step that was next. */
   #resume(): void {
     const last = this.visits.at(-1);
     const isErased = last !== undefined && isRolledBack(this.visits, last);
-    this.cursor = resumeWalk(this.cursor, isErased ? undefined : this.#findTry(this.cursor));
+    const tried = isErased ? undefined : this.#findTry(this.cursor);
+    if (tried === undefined && this.#isHandedOver()) return;
+    this.cursor = resumeWalk(this.cursor, tried);
+  }
+
+  /** The guides of earlier releases have repeated the diagnosis first, which the entries that follow show. */
+  #isHandedOver(): boolean {
+    const { entries } = this.incident;
+    const previous = entries[this.#index - 1];
+    if (previous?.kind !== 'import' || previous.isFetched) return false;
+    const next = entries.slice(this.#index).find(isOfRunner);
+    return next === undefined || next.step === this.cursor.position?.step.id;
   }
 
   /** An entry is ignored if the pages no longer have its step, or if a runner's log leaves the path that they now take. */
@@ -287,6 +313,10 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
     this.#returnTo(last);
     this.visits = this.visits.slice(0, this.visits.indexOf(last));
     this.jumps = this.jumps.filter(({ at }) => at <= this.visits.length);
+    // The result that has used them up is gone, but the step has run.
+    this.grants = this.grants.filter(
+      ({ entry, at }) => at <= this.visits.length && entry.step !== last.step.id,
+    );
   }
 
   /** Goes back to before a visit, but keeps the values that have been typed since. */
@@ -344,7 +374,7 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
 
 /** It says something about people, and changes nothing about the steps. */
 function isRemark({ kind }: Entry): boolean {
-  return ['note', 'name', 'approval', 'refusal', 'command', 'output'].includes(kind);
+  return ['note', 'name', 'approval', 'consent', 'refusal', 'command', 'output'].includes(kind);
 }
 
 function isOfRunner(entry: Entry): entry is LoggedVisit['entry'] & { readonly source: 'runner' } {

@@ -70,9 +70,10 @@ export function omitSecrets(incident: Incident): Incident {
       output: output && mask(output),
     };
   });
-  const masked = shared.map((entry) =>
-    entry.kind === 'note' ? { ...entry, text: mask(entry.text) } : entry,
-  );
+  const masked = shared.map((entry): Entry => {
+    if (entry.kind === 'note') return { ...entry, text: mask(entry.text) };
+    return 'values' in entry && entry.values ? { ...entry, values: pickOpen(entry.values) } : entry;
+  });
   return { ...incident, labels: pickOpen(labels), values: pickOpen(values), entries: masked };
 }
 

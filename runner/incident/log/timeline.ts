@@ -70,7 +70,8 @@ function describeEvent(entry: Exclude<Entry, StepEntry>, outcome: string | undef
     case 'name':
       return `The reader is ${quoteCode(entry.who)}`;
     case 'approval':
-      return `${quoteCode(entry.step)} was approved by ${quoteCode(entry.who)}, says the reader`;
+    case 'consent':
+      return describeGrant(entry);
     case 'refusal':
       return `${quoteCode(entry.who)} has refused ${quoteCode(entry.step)}: ${quoteCode(maskForms(entry.reason))}`;
     case 'command':
@@ -97,6 +98,30 @@ function describeOutput({ name, outcome, reason, output, stderr }: EntryOf<'outp
   const verdict = outcome === 'pass' ? 'done' : `failed. ${quoteCode(reason ?? '')}`;
   const errors = quoteBlock('text', stderr);
   return `${quoteCode(name)}: ${verdict}${quoteBlock('text', output)}${errors && `\n  Standard error:${errors}`}`;
+}
+
+function describeGrant(entry: EntryOf<'approval' | 'consent'>): string {
+  const seen = listValues(entry.values ?? {});
+  const step = quoteCode(entry.step) + (seen && ` with ${seen}`);
+  if (entry.kind === 'consent') return `Confirmed the destructive step ${step}`;
+  if (entry.who !== undefined)
+    return `${step} was approved by ${quoteCode(entry.who)}, says the reader`;
+  return `${step} goes on without a second person: ${quoteCode(maskForms(entry.alone ?? ''))}`;
+}
+
+/** Names the steps that are left, as in “`sign` is postponed”. */
+export function describeUnfinished(
+  unfinished: NonNullable<EntryOf<'close'>['unfinished']>,
+): string {
+  const words = {
+    failed: 'has not succeeded',
+    stopped: 'says to stop',
+    open: 'has output that nobody has confirmed',
+    outdated: 'was done with other values',
+    postponed: 'is postponed',
+    skipped: 'was skipped',
+  };
+  return unfinished.map(({ step, state }) => `${quoteCode(step)} ${words[state]}`).join(', ');
 }
 
 function describeClose({ how, step, early }: EntryOf<'close'>): string {

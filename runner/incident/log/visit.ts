@@ -29,10 +29,28 @@ export interface LoggedJump {
   readonly at: number;
 }
 
+export interface LoggedGrant {
+  readonly entry: EntryOf<'approval' | 'consent'>;
+  /** This many visits came before it. */
+  readonly at: number;
+}
+
+/** A variable was given a value. */
+export interface LoggedEdit {
+  readonly name: string;
+  /** A reader has typed it into a page. */
+  readonly isTyped: boolean;
+  /** This many visits came before it. */
+  readonly at: number;
+}
+
 /** The history is all that a log says about its steps, without what was withdrawn. */
 export interface History {
   readonly library: PageLibrary;
+  readonly incident: { readonly file: string };
   readonly visits: readonly LoggedVisit[];
+  readonly cursor: WalkCursor;
+  readonly edits: readonly LoggedEdit[];
   readonly jumps: readonly LoggedJump[];
   /** By page, how many visits came before a runner has last begun a change of its Teardown, with steps still to do. */
   readonly tornDownAt: ReadonlyMap<string, number>;
@@ -79,15 +97,18 @@ export function isDisputed({ entry }: LoggedVisit): boolean {
   return entry.kind === 'result' && (entry.outcome === 'fail' || entry.doubt !== undefined);
 }
 
-/** Returns the paste of a visit. A click has none, but it may answer the paste before it, and so may a reused result. */
-export function findOutput(visits: readonly LoggedVisit[], visit: LoggedVisit): string | undefined {
+/** Returns the entry with the output of a visit. A click has none, but it may answer the paste before it, and so may a reused result. */
+export function findPaste(
+  visits: readonly LoggedVisit[],
+  visit: LoggedVisit,
+): EntryOf<'result'> | undefined {
   const { entry, step } = visit;
   if (entry.kind !== 'result') return undefined;
-  if (entry.source !== 'click' && entry.source !== 'reuse') return entry.output;
+  if (entry.source !== 'click' && entry.source !== 'reuse') return entry;
   const previous = visits
     .slice(0, visits.indexOf(visit))
     .findLast((each) => each.entry.kind === 'result');
   if (previous === undefined) return undefined;
   const isAnswer = entry.source === 'reuse' || (previous.step === step && !isDone(previous));
-  return isAnswer ? findOutput(visits, previous) : undefined;
+  return isAnswer ? findPaste(visits, previous) : undefined;
 }

@@ -15,8 +15,8 @@ import { rejectValue, type Variables } from './placeholder.ts';
 
 export type LineMatch =
   | { readonly kind: 'match'; readonly captured: readonly (readonly [string, string])[] }
-  /** `reason` is present if the line has the right structure and only a value is wrong. */
-  | { readonly kind: 'mismatch'; readonly reason?: string };
+  /** `reason` and `rejected` are present if the line has the right structure and only a value is wrong. */
+  | { readonly kind: 'mismatch'; readonly reason?: string; readonly rejected?: Extent };
 
 /**
  * The types alone determine which text each placeholder matches: from left to right, the shortest that lets the rest of
@@ -37,7 +37,7 @@ export function matchLine(expected: PiecesLine, line: string, variables: Variabl
   const captured: [string, string][] = [];
   for (const { placeholder, text } of extents) {
     const reason = rejectValue(placeholder, text, variables);
-    if (reason !== undefined) return { kind: 'mismatch', reason };
+    if (reason !== undefined) return { kind: 'mismatch', reason, rejected: { placeholder, text } };
     if (placeholder.capture !== undefined) captured.push([placeholder.capture, text]);
   }
   return { kind: 'match', captured };

@@ -13,7 +13,7 @@ const undoPrefix = /^undo(?: (?:it|that|the changes?))?(?:,? (?:and then|and|the
 export function readAction(
   nodes: readonly PhrasingContent[],
   definitions: ReadonlyMap<string, string>,
-): Pick<DecisionRow, 'action' | 'link' | 'title' | 'undoes'> | Refusal {
+): Pick<DecisionRow, 'action' | 'link' | 'title' | 'undoes' | 'isSetback'> | Refusal {
   const title = nodes.map(textOf).join('').trim();
   const { text, urls } = takeLinks(nodes, definitions);
   const whole = text
@@ -41,7 +41,11 @@ export function readAction(
       message: `Ambiguous action \`${title}\`: a run would ${effects[action][link ? 1 : 0]}`,
       hint: 'write only a link, `Continue`, `Continue with` and a link, `Return`, or `Stop:` and a reason; explain in a column before `Then`',
     };
-  return { action, ...(link && { link }), title, ...(undoes && { undoes }) };
+  return { action, ...(link && { link }), title, ...(undoes && { undoes }), ...readSetback(words) };
+}
+
+function readSetback(words: string): Pick<DecisionRow, 'isSetback'> {
+  return /^continue anyway\b/.test(words) ? { isSetback: true } : {};
 }
 
 /** Without a link, and with one. */

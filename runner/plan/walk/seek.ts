@@ -94,9 +94,9 @@ function callCourse(draft: Draft, { file, course }: Destination): void {
     returnTo(draft, caller.depth);
     moveWithin(draft, caller.step.id);
   }
-  const { parameters, steps } = program.getBody({ procedure: course, hasSetup: false });
+  const { parameters } = program.getBody({ procedure: course, hasSetup: false });
   const current = program.findStep(draft.frame);
-  const isDetour = file !== draft.file || steps[0]?.remedy !== undefined;
+  const isDetour = file !== draft.file || isRemedy(draft, course);
   // Only a diagnosis can be repeated afterwards. A rollback must not lead back into what it has undone.
   const isAtDiagnosis = current?.decision && !isChange(current) && !isInLoop(draft.frame);
   const returnsAfterward = caller !== undefined || (isDetour && isAtDiagnosis);
@@ -121,6 +121,13 @@ function bindMissingParameters(draft: Draft, parameters: readonly Parameter[]): 
     bind(draft, parameter.name, value);
     frame.bound = { ...frame.bound, [parameter.name]: given ? 'label' : 'default' };
   }
+}
+
+/** No row names an aside as its remedy, so it leads back to no diagnosis. */
+function isRemedy({ program }: Draft, course: string): boolean {
+  return Object.values(program.source.route?.ways ?? {}).some((ways) =>
+    ways.some((way) => way.kind === 'remedy' && way.course === course),
+  );
 }
 
 function isInLoop({ loops }: CallFrame): boolean {

@@ -18,6 +18,8 @@ export interface FoundPage {
   readonly path: string;
   /** Parameters that the link sets. */
   readonly values: Readonly<Record<string, string>>;
+  /** The page's alert that the caller has named. */
+  readonly alertName?: string | undefined;
 }
 
 const link = /^https?:\/\//i;
@@ -39,7 +41,10 @@ export async function findPage(
   const names =
     wanted === undefined ? alertNames(options.alert, io) : [url ? basename(url.pathname) : wanted];
   const page = (await openAlertPages(options, io)).find(names);
-  return { path: page.file, values: url ? valuesOf(url.searchParams, page) : {} };
+  const alertName = page.runbook?.alerts.find(
+    (name) => names.includes(name) || names.includes(alertSlug(name)),
+  );
+  return { path: page.file, values: url ? valuesOf(url.searchParams, page) : {}, alertName };
 }
 
 export interface AlertPages {

@@ -4,7 +4,8 @@ import { UserError } from '../../errors.ts';
 import { readLabel } from '../../model/parameter.ts';
 import type { Plan } from '../../model/plan.ts';
 import { alertVariable } from '../../model/scenario.ts';
-import { classifyLabel, describeInjection, TaintTracker } from '../../page/check/taint/tracker.ts';
+import { classifyLabel } from '../../page/check/taint/origin.ts';
+import { describeInjection, TaintTracker } from '../../page/check/taint/tracker.ts';
 import type { ParameterSources } from '../../plan/parameters.ts';
 import { listPageSteps, listParameters } from '../../run/values/injection-guard.ts';
 

@@ -1,8 +1,9 @@
 // The ways to answer a step: paste its output, click its row, or say that it is done.
 import {
   answerWithClick,
+  composeForPsql,
+  describeField,
   findRepetition,
-  findResult,
   findSuggestedChoice,
   hasFailed,
   isAskedForEach,
@@ -47,7 +48,9 @@ export function startAnswers(view: StepView): void {
   for (const row of rows) row.addEventListener('click', (event) => takeRow(view, row, event));
   for (const button of all(group, '.is-command .copy button'))
     button.addEventListener('click', () => {
-      const { text, missing } = view.offer.command;
+      const { missing, ...forShell } = view.offer.command;
+      const forPsql = button.matches('.for-psql') && composeForPsql(view.steps[0], view.offer);
+      const { text } = forPsql || forShell;
       // The button's own listener must read the command first.
       if (missing.length === 0)
         setTimeout(() => session.append(file, { kind: 'copy', file, step: id, command: text }));
@@ -77,8 +80,14 @@ function takeRow(view: StepView, row: HTMLElement, event: MouseEvent): void {
   const last = view.replay.visits.findLast(
     ({ entry }) => entry.kind === 'result' && entry.source !== 'reuse',
   );
+  // The values of an answer can be corrected by giving it again.
+  const hasFields = isQuestion(view.steps[0]) && listQuestions(view, readRowIndex(row)).length > 0;
   const isChosen =
-    row.ariaCurrent === 'true' && last !== undefined && view.has(last) && isDone(last);
+    !hasFields &&
+    row.ariaCurrent === 'true' &&
+    last !== undefined &&
+    view.has(last) &&
+    isDone(last);
   if (isChosen && view.replay.cursor.position === undefined) return;
   event.preventDefault();
   if (event.detail > 1) return;
@@ -103,7 +112,7 @@ function showQuestion(form: HTMLFormElement, place: Element): void {
   const href = place.querySelector('a')?.href;
   if (href) form.append(' ', element('a', { href }, t('answer.read')));
   place.append(form);
-  form.querySelector<HTMLElement>('input, select')?.focus();
+  form.querySelector<HTMLElement>('input, textarea, select')?.focus();
 }
 
 function removeQuestions(): void {
@@ -155,13 +164,16 @@ function recordClick(view: StepView, place: Element, row: number | undefined): v
   const { variables, position } = view.offer.cursor;
   const isAsked = isQuestion(steps[0]);
   const takesLink = isAsked && !isAskedForEach(position?.rounds ?? {});
+  const { entry } = view.status.visit ?? {};
+  const earlier = (isAsked && entry?.kind === 'result' && entry.captured) || {};
   const questions = listQuestions(view, row).map((name) => ({
     parameter: page.parameters.find((each) => each.name === name) ?? { name },
-    given: takesLink ? (page.link.values[name] ?? page.link.labels[name]) : undefined,
+    given:
+      earlier[name] ?? (takesLink ? (page.link.values[name] ?? page.link.labels[name]) : undefined),
     suggestion: variables[name],
+    ...describeField(steps, row, name),
     check: (value: string) => refuseCapture(steps, name, value, isAsked ? variables : undefined),
   }));
-  const { entry } = findResult(view.replay, file, steps[0], view.offer) ?? {};
   const pasted =
     entry?.kind === 'result' && entry.outcome === 'unjudged' && row === undefined && entry.captured;
   if (questions.length === 0 || pasted) {

@@ -1,6 +1,9 @@
 // The bar at the bottom: which incident this is, what it is about, what comes next, and its log.
 import {
+  agreesWith,
   encodeIncident,
+  isOpenWork,
+  isOver,
   listSubjects,
   omitSecrets,
   Replay,
@@ -15,7 +18,7 @@ import { createResumeButton, nameIncident } from './open.ts';
 import { createLogForms } from './people.ts';
 import { describeProgress } from './progress.ts';
 import type { Session } from './session.ts';
-import { isOpen, listIncidents } from './store.ts';
+import { isRecent, listIncidents } from './store.ts';
 import { t } from './text.ts';
 
 export function startBar(session: Session): void {
@@ -58,18 +61,23 @@ export function startBar(session: Session): void {
   });
 }
 
-/** The latest unfinished incident. After an alert's link, only one about the same alert. */
+/** The latest unfinished incident that the page's link agrees with. After an alert's link, only one about the same alert. */
 function offerOther(session: Session): readonly Node[] {
-  const { library, current } = session;
+  const { library, current, pages } = session;
   const found = listIncidents().find(({ id, incident }) => {
-    if (id === session.id || !isOpen(incident) || !library.pages.has(incident.file)) return false;
+    if (id === session.id || !isRecent(incident) || !library.pages.has(incident.file)) return false;
     // Somebody who has only looked at an alert's page has nothing to continue.
     if (incident.entries.length === 0) return false;
     const { alert, labels } = current?.incident ?? {};
     const isSame =
       incident.alert === alert && JSON.stringify(incident.labels) === JSON.stringify(labels);
     if (alert && !isSame) return false;
-    return new Replay(library, incident).cursor.state.stack.length > 0;
+    const replay = new Replay(library, incident);
+    // A page offers its own planned work below its title.
+    if (isOpenWork(replay) && pages.some(({ file }) => file === incident.file)) return false;
+    return (
+      !isOver(replay) && pages.every(({ file, link }) => agreesWith(replay, file, link.values))
+    );
   });
   return found ? [createResumeButton(session, found)] : [];
 }
@@ -110,7 +118,11 @@ function createLog(session: Session): HTMLElement {
   const buttons = Object.entries(actions).map(([label, act]) =>
     element(
       'button',
-      { type: 'button', onclick: () => session.current && act(session.current) },
+      // A double click must not take back two answers.
+      {
+        type: 'button',
+        onclick: ({ detail }) => detail < 2 && session.current && act(session.current),
+      },
       label,
     ),
   );

@@ -1,5 +1,5 @@
 // Keeps the head of each loop, and the end of each remedy, up to date.
-import { findReturn, isDone } from '../../../runner/incident/log/index.ts';
+import { findReturn, isDone, sumUpSteps } from '../../../runner/incident/log/index.ts';
 import { element, setChildren } from '../dom.ts';
 import { createStepLink } from './navigation.ts';
 import { describeRound } from './next.ts';
@@ -10,6 +10,7 @@ export function startLoop(block: HTMLElement, views: readonly StepView[]): void 
   const scope = block.dataset['loop'];
   const inside = views.filter(({ steps }) => steps[0].each?.some((loop) => loop.scope === scope));
   const [first] = inside;
+  const steps = inside.flatMap((view) => view.steps);
   const status = element('p', { className: 'loop-status' });
   block.querySelector(':scope > .loop-head')?.append(status);
   first?.page.watch(() => {
@@ -21,21 +22,15 @@ export function startLoop(block: HTMLElement, views: readonly StepView[]): void 
       loops.some((each) => each.scope === scope),
     );
     const marks = items.map((item, at) => {
-      const elements = JSON.stringify({ ...offer.cursor.position?.elements, [name]: item });
-      const own = replay.visits.filter(
-        (visit) =>
-          inside.some((view) => view.has(visit)) &&
-          JSON.stringify(visit.before.position?.elements) === elements,
-      );
-      const last = own.findLast(({ entry }) => entry.kind === 'result');
-      const hasEnded =
-        last && isDone(last) && (inside.at(-1)?.has(last) || (isRunning && at < index));
-      const state = isRunning && at === index ? 'now' : hasEnded ? 'done' : last && 'unfinished';
+      const elements = { ...offer.cursor.position?.elements, [name]: item };
+      const state =
+        isRunning && at === index ? 'now' : sumUpSteps(replay, first.file, steps, elements);
+      const isPlain = state === 'not-done' || state === 'undone';
       return element(
         'span',
-        { className: `loop-item is-${state ?? 'open'}` },
+        { className: `loop-item is-${state}` },
         element('code', {}, item),
-        state ? ` ${t(`loop.${state}`)} ` : ' ',
+        isPlain ? ' ' : ` ${t(`progress.${state}`)} `,
       );
     });
     const isOver = !isRunning && replay.visits.some((visit) => first.has(visit) && isDone(visit));

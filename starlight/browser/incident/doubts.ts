@@ -4,7 +4,6 @@ import {
   type Doubt,
   describeWhen,
   type LoggedVisit,
-  listUnmentioned,
 } from '../../../runner/incident/log/index.ts';
 import { describeMeaning } from '../../text/row-meaning.ts';
 import { element, withCode } from '../dom.ts';
@@ -37,37 +36,22 @@ export function describeDoubt(view: StepView, visit: LoggedVisit): readonly Line
     view.focusResult();
   });
   const [question = '', ...advice] = wordDoubt(doubt, visit);
-  return [
-    [element('strong', {}, ...withCode(question))],
-    ...describeUnmentioned(view, visit),
-    ...advice.map(withCode),
-    [confirm],
-  ];
+  return [[element('strong', {}, ...withCode(question))], ...advice.map(withCode), [confirm]];
 }
 
 /** Returns what is in doubt, and what the reader can do about it. */
 function wordDoubt(doubt: Doubt, visit: LoggedVisit): readonly string[] {
-  if (doubt.kind === 'unrecognized') {
+  // The log has no reason for these, or one of an earlier release.
+  if (doubt.kind === 'unrecognized' || doubt.kind === 'unnamed' || doubt.kind === 'cut') {
     const { cells = [], title } = visit.step.decision?.rows[findMatchedRow(visit) ?? -1] ?? {};
     const consequence = `${describeMeaning(cells[1])} ${describeMeaning(title)}`.trim();
-    return [
-      t('result.unrecognized'),
-      title ? t('result.ifReal', { consequence }) : t('result.notChecked'),
-    ];
+    return [t('result.unconfirmed'), ...(title ? [t('result.ifReal', { consequence })] : [])];
   }
   if (doubt.kind === 'repeated') return [t('result.repeated'), t('result.ifRepeated')];
-  if (doubt.kind === 'unnamed')
-    return [
-      t('result.lacks', { value: doubt.expected.replaceAll('`', "'") }),
-      t('result.pasteWhole'),
-    ];
   const found = doubt.found.replaceAll('`', "'");
   if (doubt.kind === 'other-command')
     return [t('result.otherCommand', { found }), t('result.ifOtherCommand')];
-  if (!('name' in doubt))
-    return doubt.kind === 'cut'
-      ? [t('result.cut', { found }), t('result.pasteWhole')]
-      : [t('result.hasError', { found }), t('result.ifError')];
+  if (!('name' in doubt)) return [t('result.hasError', { found }), t('result.ifError')];
   const values = {
     name: nameVariable(doubt.name),
     found,
@@ -77,18 +61,4 @@ function wordDoubt(doubt: Doubt, visit: LoggedVisit): readonly string[] {
     t('result.otherSubject', values),
     doubt.kind === 'other-subject' ? t('result.ifOther', values) : t('result.pasteWhole'),
   ];
-}
-
-/** In a loop, the terminal still has the output for the node before. */
-export function describeUnmentioned(
-  { offer, remarks }: StepView,
-  { entry, step }: LoggedVisit,
-): readonly Line[] {
-  const output = (entry.kind === 'result' && entry.output) || '';
-  // A refusal says what is wrong, and need not name the value.
-  if (output.split('\n').some((line) => step.refusals?.some((start) => line.startsWith(start))))
-    return [];
-  return Object.values(listUnmentioned(step, output, offer.values))
-    .filter((value) => !remarks.some((remark) => remark.includes(`\`${value}\``)))
-    .map((value) => withCode(t('result.lacks', { value })));
 }

@@ -28,6 +28,6 @@ function findCopyButton(session: Session): HTMLElement | undefined {
   if (classOf(position.step) !== 'read-only' || position.step.warning !== undefined)
     return undefined;
   if (listUnread(session, replay).length > 0) return undefined;
-  const selector = ':scope:not(.lacks-value) .is-command .copy button';
+  const selector = ':scope:not(.lacks-value, .is-locked) .is-command .copy button';
   return findStepElement(session, position)?.querySelector<HTMLElement>(selector) ?? undefined;
 }

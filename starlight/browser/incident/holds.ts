@@ -4,7 +4,7 @@ import { element, withCode } from '../dom.ts';
 import { createStepLink } from './navigation.ts';
 import type { Session } from './session.ts';
 import type { StepView } from './step-view.ts';
-import { t } from './text.ts';
+import { quoteValues, t } from './text.ts';
 
 /** A reader who has done nothing yet needs only the first few. */
 const shownMax = 3;
@@ -46,11 +46,10 @@ function listSentences(session: Session, holds: readonly Hold[]): readonly HTMLE
   return [...items.values()];
 }
 
-export function nameHold({ step, elements }: Hold): string {
+export function nameHold({ step, elements }: Pick<Hold, 'step' | 'elements'>): string {
   return [step.title || step.id, ...Object.values(elements)].join(', ');
 }
 
-function describeReason({ reason, values = {} }: Hold): string {
-  const pairs = Object.entries(values).map((pair) => `\`${pair.join('=').replaceAll('`', "'")}\``);
-  return t(`hold.${reason}`, { values: pairs.join(', ') });
+function describeReason({ reason, isStop, values = {} }: Hold): string {
+  return t(isStop ? 'hold.stop' : `hold.${reason}`, { values: quoteValues(values) });
 }

@@ -79,8 +79,10 @@ export function opensTab({ ctrlKey, metaKey, shiftKey }: MouseEvent): boolean {
 
 export async function followUrl(session: Session, href: string): Promise<void> {
   const { current, isSaved } = session;
-  const { pathname, hash } = new URL(href);
-  if (pathname === location.pathname) {
+  const { pathname, hash, searchParams } = new URL(href);
+  // A page reads the values of a link when it is loaded.
+  const hasValues = searchParams.has('incident') && searchParams.size > 1;
+  if (pathname === location.pathname && !(hasValues && isSaved)) {
     // The new entry of the history must name the incident at once, or a reload before `hashchange` would leave it.
     const { state } = history;
     location.hash = hash;

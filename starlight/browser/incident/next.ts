@@ -3,13 +3,13 @@ import {
   findCleanup,
   findHoldAhead,
   listAwaited,
-  type PlacedStep,
+  listUnfinished,
   type Position,
   type Replay,
 } from '../../../runner/incident/log/index.ts';
 import { element } from '../dom.ts';
 import { nameHold } from './holds.ts';
-import { addIncident, createStepLink, findStepElement } from './navigation.ts';
+import { addIncident, createStepLink } from './navigation.ts';
 import type { Session } from './session.ts';
 import { t } from './text.ts';
 import { listUnread } from './unread.ts';
@@ -27,32 +27,32 @@ export function describeNext(session: Session, replay: Replay): readonly (Node |
   if (position !== undefined)
     return [...lead, ...unread, createStepLink(session, position, nameNext(replay, position))];
 
-  const first = halt ? undefined : findUntouchedStart(session, replay);
-  if (first) return [...lead, createStepLink(session, first, first.step.title || first.step.id)];
-
   const cleanup = findCleanup(replay);
   const cleanupLink = cleanup ? [' ', createStepLink(session, cleanup, t('next.cleanup'))] : [];
-  if (unread.length > 0) return [...lead, ...unread, t('next.last'), ...cleanupLink];
-  const word = listAwaited(replay.cursor).length > 0 ? t('next.waiting') : t('next.stopped');
-  return [
-    halt ? createStepLink(session, halt, word) : element('strong', {}, t('next.end')),
-    ...cleanupLink,
-  ];
+  if (halt) {
+    const word = listAwaited(replay.cursor).length > 0 ? t('next.waiting') : t('next.stopped');
+    return [createStepLink(session, halt, word), ...cleanupLink];
+  }
+  const before = unread.length > 0 ? [...lead, ...unread] : [];
+  const [left] = listUnfinished(replay);
+  if (left) {
+    const text = t(`next.left.${left.state}`, { title: nameHold({ ...left, elements: {} }) });
+    const word = element('strong', {}, t('next.unfinished'));
+    return [...before, word, ' ', createStepLink(session, left, text), ...cleanupLink];
+  }
+  // An aside or a fix that no row has led to is not the page's own way to its end.
+  if (replay.visits.at(-1)?.step.remedy !== undefined && !hasLedOn(replay))
+    return [...before, element('strong', {}, t('next.sectionEnd')), ...cleanupLink];
+  const end = unread.length > 0 ? t('next.last') : element('strong', {}, t('next.end'));
+  return [...before, end, ...cleanupLink];
 }
 
-/** One procedure has ended, and the reader has opened another. Returns its first step. */
-function findUntouchedStart(session: Session, replay: Replay): PlacedStep | undefined {
-  const [page, other] = session.pages;
-  if (page === undefined || other !== undefined) return undefined;
-  const { file } = page;
-  if (file === replay.incident.file || replay.visits.some((visit) => visit.file === file))
-    return undefined;
-  const step = replay.library
-    .getProgram(file)
-    .source.steps.find(
-      (each) => !findStepElement(session, { file, step: each })?.closest('[data-tab][hidden]'),
-    );
-  return step && { file, step };
+/** Returns whether a row of a main path has led on for good, and not only into a fix. */
+function hasLedOn({ visits }: Replay): boolean {
+  return visits.some(
+    ({ step, row }) =>
+      step.remedy === undefined && step.decision?.rows[row ?? -1]?.action === 'continue',
+  );
 }
 
 function nameNext(replay: Replay, position: Position): string {

@@ -1,6 +1,7 @@
 // Decides which incident a tab is in. A page joins one only by a link of that incident, by a link that its diagnosis has
 // printed, or because the reader chooses it.
 import {
+  agreesWith,
   classOf,
   decodeIncident,
   type Entry,
@@ -8,8 +9,10 @@ import {
   type Incident,
   incidentFragment,
   incidentLimits,
+  isOver,
+  listLinkedValues,
   listSubjects,
-  omitAnswers,
+  listUnfinished,
   Replay,
   readIncidentText,
   relocateIncident,
@@ -22,7 +25,7 @@ import { findTarget } from '../tabs.ts';
 import type { Values } from '../values.ts';
 import { goToNext } from './navigation.ts';
 import type { Session } from './session.ts';
-import { isOpen, listIncidents, readIncident } from './store.ts';
+import { findLastUse, isClosed, isRecent, listIncidents, readIncident } from './store.ts';
 import { formatClock, t } from './text.ts';
 
 export async function openIncident(session: Session, page: RunbookPage): Promise<void> {
@@ -36,13 +39,40 @@ export async function openIncident(session: Session, page: RunbookPage): Promise
   const stored = id ? readIncident(id) : undefined;
   url.searchParams.delete('incident');
   if (linked) history.replaceState(history.state, '', url);
-  if (stored && isOpen(stored) && session.library.pages.has(stored.file)) {
-    session.notice = describeImport(stored);
+  const hasValues = Object.keys(page.link.values).length > 0;
+  if (id && stored && mayContinue(session, page, stored, linked !== null)) {
     session.open(stored, id);
-  } else if (linked && !stored) session.notice = t('incident.unknown');
-  else if (history.state?.alert || Object.keys(page.link.values).length > 0)
-    beginOrJoin(session, page);
+    // A link for another day has values, and leads to its section.
+    if (linked && hasValues) takeLink(session, page);
+    session.notice = describeReturn(stored);
+    return;
+  }
+  if (history.state?.alert || hasValues) beginOrJoin(session, page);
+  else if (id && !stored) session.notice = t('incident.unknown');
   else beginAtFix(session, page);
+}
+
+/** A link from a finished procedure to another one begins a new log, and so does one with other values. */
+function mayContinue(
+  { library }: Session,
+  { file, link }: RunbookPage,
+  incident: Incident,
+  isLinked: boolean,
+): boolean {
+  if (isClosed(incident) || !library.pages.has(incident.file)) return false;
+  if (!isLinked) return true;
+  const replay = new Replay(library, incident);
+  const isOwn = incident.file === file || replay.visits.some((visit) => visit.file === file);
+  return (isOwn || !isOver(replay)) && agreesWith(replay, file, link.values);
+}
+
+/** Gives the open incident what the page's link adds to it. */
+function takeLink(session: Session, page: RunbookPage): void {
+  const jumps = listJumps(session, page);
+  const replay = session.getReplay(page.file);
+  const values = jumps.length > 0 ? listLinkedValues(replay, page.file, page.link.values) : [];
+  // A new value may lead back to an earlier step, so the jump is repeated.
+  session.append(page.file, ...jumps, ...values, ...(values.length > 0 ? jumps : []));
 }
 
 /**
@@ -68,24 +98,39 @@ function beginOrJoin(session: Session, page: RunbookPage): void {
   const jumps = listJumps(session, page);
   const isForFix = jumps.length > 0 && !history.state?.alert;
   const [own, ...others] = isForFix
-    ? listIncidents().filter(({ incident }) => hasPrinted(session, incident, page.link.values))
+    ? listIncidents().filter(
+        ({ incident }) =>
+          hasPrinted(session, incident, page.link.values) || awaitsLink(session, incident, page),
+      )
     : [];
   if (own === undefined || others.length > 0) {
     session.append(page.file, ...jumps);
     return;
   }
   session.open(own.incident, own.id);
-  session.append(own.incident.file, ...jumps);
+  takeLink(session, page);
   session.notice = t('incident.joined');
 }
 
 /** Whether a link with these values is likely to come from the diagnosis that the reader has just run in this incident. */
 function hasPrinted({ library }: Session, incident: Incident, values: Values): boolean {
-  if (!isOpen(incident, 1) || !library.pages.has(incident.file)) return false;
+  if (!isRecent(incident, 1) || !library.pages.has(incident.file)) return false;
   const { cursor, visits } = new Replay(library, incident);
   const hasDiagnosed = visits.at(-1)?.step.decision !== undefined;
   const agrees = Object.entries(values).every(([name, value]) => cursor.variables[name] === value);
   return hasDiagnosed && agrees && cursor.position !== undefined;
+}
+
+/** Whether it is postponed work of this page, and the link for its other day has been kept as a bookmark. */
+function awaitsLink({ library }: Session, incident: Incident, page: RunbookPage): boolean {
+  if (incident.file !== page.file || isClosed(incident)) return false;
+  const replay = new Replay(library, incident);
+  const { values } = page.link;
+  const hasSubject = listSubjects(replay).every((subject) =>
+    Object.values(values).includes(subject),
+  );
+  const isPostponed = listUnfinished(replay).some(({ state }) => state === 'postponed');
+  return isPostponed && hasSubject && agreesWith(replay, page.file, values);
 }
 
 /** A link with values and the anchor of a section, such as one that a diagnosis prints, begins there. */
@@ -109,7 +154,7 @@ async function importIncident(
       entries: [...entries, { kind: 'import', at: new Date().toISOString() }],
     };
     const own = listIncidents().find(
-      (each) => isOpen(each.incident) && continues(each.incident, incident),
+      (each) => !isClosed(each.incident) && continues(each.incident, incident),
     );
     session.notice = own ? t('incident.joined') : describeImport(incident);
     session.open(own?.incident ?? incident, own?.id);
@@ -126,6 +171,11 @@ function continues(stored: Incident, imported: Incident): boolean {
   const isKnown = ({ at, kind }: Entry, index: number) =>
     stored.entries[index]?.at === at && stored.entries[index].kind === kind;
   return name(stored) === name(imported) && imported.entries.slice(0, -1).every(isKnown);
+}
+
+function describeReturn(incident: Incident): string {
+  if (isRecent(incident)) return describeImport(incident);
+  return t('incident.old', { time: formatClock(findLastUse(incident)) });
 }
 
 function describeImport({ entries, startedAt }: Incident): string {
@@ -147,25 +197,18 @@ export function createResumeButton(
   const name = [nameIncident(session, incident), ...subjects, formatClock(incident.startedAt)].join(
     ' · ',
   );
-  const resume = (): void => {
-    const [page] = session.pages;
-    const jumps = page && !session.current?.incident.alert ? listJumps(session, page) : [];
-    const values = jumps.flatMap(({ file }) =>
-      Object.entries(omitAnswers(session.library.getPage(file), page?.link.values ?? {})).map(
-        ([key, value]) => ({
-          kind: 'value' as const,
-          file,
-          name: key,
-          value,
-          isLinked: true,
-        }),
-      ),
-    );
-    session.open(readIncident(id) ?? incident, id);
-    // A new value may lead back to the diagnosis, so the jump is repeated.
-    session.append(incident.file, { kind: 'resume' }, ...jumps, ...values, ...jumps);
-  };
-  return element('button', { type: 'button', onclick: resume }, t('incident.resume', { name }));
+  const onclick = () => resumeIncident(session, id, incident);
+  return element('button', { type: 'button', onclick }, t('incident.resume', { name }));
+}
+
+/** The page's link counts only if it agrees with the incident, so that its subject stays the same in every tab. */
+export function resumeIncident(session: Session, id: string, known: Incident): void {
+  const [page] = session.pages;
+  const hasAlert = session.current?.incident.alert !== undefined;
+  session.open(readIncident(id) ?? known, id);
+  session.append(known.file, { kind: 'resume' });
+  if (page && !hasAlert && agreesWith(session.getReplay(page.file), page.file, page.link.values))
+    takeLink(session, page);
 }
 
 /** Below the page: this browser's earlier incidents, and a colleague's file. */

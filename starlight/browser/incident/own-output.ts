@@ -1,7 +1,7 @@
 // Shows the reader's output in the place of the example, with a mark on the lines that have decided.
 import {
   findJudgedLines,
-  findOutput,
+  findPaste,
   type LoggedVisit,
 } from '../../../runner/incident/log/index.ts';
 import { element, setChildren } from '../dom.ts';
@@ -9,7 +9,7 @@ import type { StepView } from './step-view.ts';
 import { t } from './text.ts';
 
 export function showOwnOutput(view: StepView, visit: LoggedVisit | undefined, row?: number): void {
-  const output = visit && findOutput(view.replay.visits, visit);
+  const output = visit && findPaste(view.replay.visits, visit)?.output;
   if (visit === undefined || !output) {
     setChildren(view.ownOutput);
     return;

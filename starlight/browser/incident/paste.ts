@@ -1,5 +1,5 @@
 // The box in which a reader pastes the output of a step.
-import { answerWithOutput } from '../../../runner/incident/log/index.ts';
+import { answerWithOutput, type Objection } from '../../../runner/incident/log/index.ts';
 import { element } from '../dom.ts';
 import type { StepView } from './step-view.ts';
 import { t } from './text.ts';
@@ -64,7 +64,7 @@ async function takeOutput(view: StepView, box: HTMLTextAreaElement): Promise<boo
     const answer = await answerWithOutput(view.replay, view, box.value);
     // The next paste must not be added to this one. The log has the text.
     box.value = '';
-    if (answer.isCommand) return object(t('result.isCommand'));
+    if (answer.objection) return object(describeObjection(answer.objection));
     view.objection = '';
     view.remarks = [
       ...answer.problems.map((text) => `${text}.`),
@@ -75,6 +75,12 @@ async function takeOutput(view: StepView, box: HTMLTextAreaElement): Promise<boo
   } catch (error) {
     return object(`${t('result.error')} ${(error as Error).message}`);
   }
+}
+
+function describeObjection(objection: Objection): string {
+  return objection.kind === 'layout'
+    ? t('paste.layout', { reset: objection.reset })
+    : t(`paste.${objection.kind}`);
 }
 
 /** A step of a loop cannot be answered before its list is known. */

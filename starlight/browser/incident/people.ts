@@ -1,5 +1,5 @@
 // Lets a reader put into the log what no step asks for: their name, a note, and the second person of a step.
-import { maskForms } from '../../../runner/incident/log/index.ts';
+import { findApproval, maskForms } from '../../../runner/incident/log/index.ts';
 import { element } from '../dom.ts';
 import type { Session } from './session.ts';
 import type { StepView } from './step-view.ts';
@@ -19,17 +19,33 @@ export function createLogForms(session: Session): readonly HTMLElement[] {
   return [note, name];
 }
 
-/** A browser cannot reach the colleague, so it takes the reader's word for who has agreed. */
-export function startSecondPerson({ group, steps, session, file }: StepView): void {
-  const step = steps.find(({ needsSecondPerson }) => needsSecondPerson);
-  if (step === undefined) return;
-  const status = element('span', { role: 'status' });
-  const form = createForm(t('people.second'), (who) => {
-    session.append(file, { kind: 'approval', step: step.id, who });
-    status.textContent = t('people.noted', { who });
+/** A browser cannot reach the colleague, so it takes the reader's word for who has agreed, or for why nobody has. */
+export function createSecondPerson(view: StepView): HTMLElement | undefined {
+  const { steps, session, file, page, group } = view;
+  if (!steps.some(({ needsSecondPerson }) => needsSecondPerson)) return undefined;
+  const [step] = steps;
+  const approve = (answer: { who: string } | { alone: string }): void => {
+    const { values } = view.offer;
+    session.append(file, { kind: 'approval', file, step: step.id, values, ...answer });
+    group.querySelector<HTMLElement>('.is-command .copy button')?.focus({ preventScroll: true });
+  };
+  const forms = element(
+    'div',
+    {},
+    element('p', {}, element('strong', {}, t('people.lead'))),
+    createForm(t('people.second'), (who) => approve({ who })),
+    createForm(t('people.alone'), (reason) => approve({ alone: maskForms(reason) })),
+  );
+  const status = element('p', { role: 'status' });
+  page.watch(() => {
+    const approval = findApproval(view.replay, { file, step }, view.offer.values);
+    const { who, alone: reason = '' } = approval ?? {};
+    forms.hidden = approval !== undefined;
+    const noted =
+      who === undefined ? t('people.notedAlone', { reason }) : t('people.noted', { who });
+    status.textContent = approval ? noted : '';
   });
-  form.append(status);
-  group.querySelector('.expressive-code:has(.is-command)')?.before(form);
+  return element('div', { className: 'second-person not-content print:hidden' }, forms, status);
 }
 
 function createForm(label: string, onText: (text: string) => void): HTMLFormElement {

@@ -1,36 +1,41 @@
-// Marks in the list of steps which ones are done, and says where the reader is.
-import { type PlacedStep, type Replay, readStanding } from '../../../runner/incident/log/index.ts';
-import { all } from '../dom.ts';
+// Shows in the list of steps the state of each, and says where the reader is.
+import {
+  type PlacedStep,
+  type Replay,
+  type StepState,
+  sumUpSteps,
+} from '../../../runner/incident/log/index.ts';
+import { all, element } from '../dom.ts';
 import type { RunbookPage } from '../page.ts';
 import type { Session } from './session.ts';
 import { t } from './text.ts';
 
-export function showProgress({ current: replay }: Session, page: RunbookPage): void {
+export function showProgress({ current: replay, library }: Session, page: RunbookPage): void {
   for (const list of all(page.root, '.stages')) {
     const stages = listStages(list, page);
     const now = findCurrent(stages, replay, page);
     for (const stage of stages) {
-      const state = findState(stage, stage === now, replay, page);
-      stage.className = state ? `is-${state}` : '';
-      stage.querySelector('a')?.setAttribute('title', state ? t(`progress.${state}`) : '');
+      const steps = readIds(stage).flatMap((id) => library.findStep(page.file, id) ?? []);
+      const state = replay ? sumUpSteps(replay, page.file, steps) : 'not-done';
+      markStage(stage, state, stage === now);
     }
   }
 }
 
-function findState(
-  stage: HTMLElement,
-  isNow: boolean,
-  replay: Replay | undefined,
-  page: RunbookPage,
-): 'now' | 'done' | 'failed' | undefined {
-  const last = replay?.visits.findLast(
-    (visit) => visit.entry.kind === 'result' && isIn(stage, visit, page),
-  );
-  const turn = last?.before.position?.elements ?? {};
-  const state = replay && last && readStanding(replay, last, turn).state;
-  if (state === 'failed' || state === 'open') return 'failed';
-  if (isNow) return 'now';
-  return state === 'passed' ? 'done' : undefined;
+function markStage(stage: HTMLElement, state: StepState, isNow: boolean): void {
+  // A step that is due again has no tick.
+  const isPlain =
+    state === 'not-done' ||
+    state === 'undone' ||
+    state === 'begun' ||
+    (state === 'passed' && isNow);
+  stage.dataset['state'] = isPlain ? '' : state;
+  stage.classList.toggle('is-now', isNow);
+  const note = stage.querySelector('.stage-state') ?? element('span', { className: 'stage-state' });
+  note.textContent = isPlain ? '' : t(`progress.${state}`);
+  const link = stage.querySelector('a');
+  link?.append(note);
+  if (link) link.ariaCurrent = isNow ? 'location' : null;
 }
 
 /** Returns `Step 2 of 4`, or nothing if the reader is not on the way through a page of this document. */
@@ -52,7 +57,13 @@ function listStages(list: Element, { root }: RunbookPage): readonly HTMLElement[
   for (const stage of stages) {
     const ids = readIds(stage);
     const isAway = (id: string) => root.querySelector(`[data-tab][hidden] [data-steps~="${id}"]`);
-    stage.hidden = ids.length > 0 && ids.every(isAway);
+    const anchor = decodeURIComponent(stage.querySelector('a')?.hash.slice(1) ?? '');
+    const heading = root.querySelector(`#${CSS.escape(anchor)}`);
+    // A step that the author has numbered stays, even if its chosen tab has no command.
+    const isNumbered = /^\d+[.)]\s/.test(heading?.textContent ?? '');
+    stage.hidden =
+      Boolean(heading?.closest('[data-tab][hidden]')) ||
+      (!isNumbered && ids.length > 0 && ids.every(isAway));
   }
   return stages.filter(({ hidden }) => !hidden);
 }

@@ -1,12 +1,14 @@
 // Asks for values in place: those that a row would have captured, or that a linked page needs.
 import { findFlaw } from '../../../runner/browser.ts';
+import { type Field, tidyAnswer } from '../../../runner/incident/log/index.ts';
 import { all, element, withCode } from '../dom.ts';
 import { createField, showRefusal } from '../fields.ts';
 import { t as describeValue } from '../page.ts';
 import { normalized, type Parameter, type Values } from '../values.ts';
+import { nameVariable } from './next.ts';
 import { t } from './text.ts';
 
-export interface Question {
+export interface Question extends Partial<Field> {
   readonly parameter: Parameter;
   /** Offered, and never filled in: the output may name something else. */
   readonly suggestion?: string | undefined;
@@ -21,18 +23,7 @@ export function createQuestions(
   questions: readonly Question[],
   onAnswer: (values: Values) => void,
 ): HTMLFormElement {
-  const fields = questions.map(({ parameter: { name }, suggestion, given, about = '' }) => {
-    const field = createField(name);
-    field.querySelector('.value-about')?.append(...withCode(about));
-    if (given) field.querySelector('input')?.setAttribute('value', given);
-    if (suggestion) {
-      field.append(
-        element('datalist', { id: `known-${name}` }, element('option', { value: suggestion })),
-      );
-      field.querySelector('input')?.setAttribute('list', `known-${name}`);
-    }
-    return field;
-  });
+  const fields = questions.map(createQuestion);
   const form = element(
     'form',
     { className: 'question not-content print:hidden', noValidate: true },
@@ -41,9 +32,9 @@ export function createQuestions(
   );
   form.addEventListener('submit', (event) => {
     event.preventDefault();
-    const inputs = all<HTMLInputElement>(form, 'input');
-    const answers = questions.map(({ parameter, check }, at) => {
-      const value = normalized(inputs[at]?.value.trim() ?? '', parameter);
+    const inputs = all<HTMLInputElement | HTMLTextAreaElement>(form, 'input, textarea');
+    const answers = questions.map(({ parameter, check, ...field }, at) => {
+      const value = normalized(tidyAnswer(inputs[at]?.value ?? '', field), parameter);
       const wanted = check?.(value);
       const reason = findFlaw(value, parameter) ?? (wanted && `it must be ${wanted}`);
       showRefusal(fields[at] ?? form, reason ? describeValue('value.refused', { reason }) : '');
@@ -55,4 +46,32 @@ export function createQuestions(
     onAnswer(Object.fromEntries(answers));
   });
   return form;
+}
+
+function createQuestion({
+  parameter,
+  suggestion,
+  given = '',
+  about,
+  type,
+  suffix,
+}: Question): HTMLElement {
+  const { name, description } = parameter;
+  const field = createField(name);
+  const words = nameVariable(name).replace(/^./, (first) => first.toUpperCase());
+  const label = element('span', { className: 'value-name' }, `${words} `, element('var', {}, name));
+  field.querySelector('.value-name')?.replaceWith(label);
+  const usual = type === 'list' ? t('answer.list') : suffix && t('answer.suffix', { suffix });
+  field.querySelector('.value-about')?.append(...withCode(about ?? description ?? usual ?? ''));
+  const input = field.querySelector('input');
+  input?.setAttribute('value', given);
+  if (type === 'list') {
+    input?.replaceWith(element('textarea', { name, rows: 3, spellcheck: false, value: given }));
+  } else if (suggestion) {
+    field.append(
+      element('datalist', { id: `known-${name}` }, element('option', { value: suggestion })),
+    );
+    input?.setAttribute('list', `known-${name}`);
+  }
+  return field;
 }

@@ -1,30 +1,30 @@
-// Shows below a step what the reader got, if that was with the values that the step has now.
+// Shows below a step its state, and what the reader got.
 import {
   findMissingProgram,
-  findResult,
   isDone,
   type LoggedVisit,
   listAwaited,
+  type StepStatus,
 } from '../../../runner/incident/log/index.ts';
 import { describeMeaning } from '../../text/row-meaning.ts';
 import { element, setChildren, withCode } from '../dom.ts';
-import { describeDoubt, describeUnmentioned, findMatchedRow } from './doubts.ts';
+import { describeDoubt, findMatchedRow } from './doubts.ts';
 import { describeNext } from './next.ts';
 import { showOwnOutput } from './own-output.ts';
 import { createQuestions } from './question.ts';
 import { readRowIndex, type StepView } from './step-view.ts';
-import { formatClock, t } from './text.ts';
+import { formatClock, quoteValues, t } from './text.ts';
 
 type Line = readonly (Node | string)[];
 
 export function showResult(view: StepView): void {
-  const { replay, session, file, steps, group, result } = view;
+  const { replay, session, status, group, result } = view;
   group.ariaCurrent = view.isNext ? 'step' : null;
-  const visit = findResult(replay, file, steps[0], view.offer);
+  const visit = status.state === 'outdated' || status.state === 'undone' ? undefined : status.visit;
   showOwnOutput(view, view.objection ? undefined : visit, visit && findMatchedRow(visit));
   if (view.objection) {
     result.dataset['verdict'] = 'could not judge';
-    setChildren(result, element('p', {}, view.objection));
+    setChildren(result, element('p', {}, ...withCode(view.objection)));
     return;
   }
   const last = replay.visits.findLast(
@@ -38,10 +38,11 @@ export function showResult(view: StepView): void {
   const isHalted = halt !== undefined && (view.has(halt) || (isLast && isDone(last)));
   const lines = [
     ...(visit ? describeVisit(view, visit) : []),
+    ...describeState(status),
     ...(leadsOn ? describeLast(last, visit) : []),
   ];
   markRow(view, visit);
-  result.dataset['verdict'] = isHalted ? 'could not judge' : findVerdict(visit);
+  result.dataset['verdict'] = isHalted ? 'could not judge' : findVerdict(status);
   setChildren(
     result,
     ...lines.map((line) => element('p', {}, ...line)),
@@ -60,24 +61,30 @@ function markRow({ rows }: StepView, visit: LoggedVisit | undefined): void {
 }
 
 /** A row may well be bad news, so it is not green. */
-function findVerdict(visit: LoggedVisit | undefined): string {
-  if (visit?.entry.kind !== 'result') return '';
-  if (visit.entry.outcome === 'fail') return 'failed';
-  if (visit.entry.outcome === 'unjudged') return 'could not judge';
-  return isDone(visit) && visit.row === undefined ? 'passed' : '';
+function findVerdict({ state, visit }: StepStatus): string {
+  if (state === 'failed') return 'failed';
+  if (state === 'passed') return visit?.row === undefined ? 'passed' : '';
+  return state === 'open' || state === 'outdated' || state === 'stopped' ? 'could not judge' : '';
+}
+
+/** Says what the result alone does not. */
+function describeState({ state, values = {} }: StepStatus): readonly Line[] {
+  if (state === 'outdated')
+    return [withCode(t('result.outdated', { values: quoteValues(values) }))];
+  const isTold = state === 'skipped' || state === 'undone' || state === 'postponed';
+  return isTold ? [[t(`result.${state}`)]] : [];
 }
 
 function describeVisit(view: StepView, visit: LoggedVisit): readonly Line[] {
   const { entry, step } = visit;
   const { remarks } = view;
-  if (entry.kind !== 'result' || entry.outcome === 'skip') return [];
+  if (entry.kind !== 'result' || entry.outcome === 'skip' || step.isForLater) return [];
   if (entry.outcome === 'pass') return [describePass(visit), ...remarks.map((text) => [text])];
   const program = findMissingProgram(entry.output ?? '', step.code);
   if (program !== undefined) return describeMissing(view, program);
   if (entry.outcome === 'fail')
     return [
       [element('strong', {}, `${t('result.failed')} `), ...withCode(remarks.join(' '))],
-      ...describeUnmentioned(view, visit),
       [t(step.eventually ? 'result.repeat' : 'result.stuck')],
     ];
   const question = describeDoubt(view, visit);

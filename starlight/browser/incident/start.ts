@@ -16,7 +16,7 @@ import { startFilling } from './fill-text.ts';
 import { startGuideButton } from './guide-button.ts';
 import { revealTarget, startNavigation } from './navigation.ts';
 import { openIncident, startChooser } from './open.ts';
-import { startSecondPerson } from './people.ts';
+import { startOpenWork } from './open-work.ts';
 import { showProgress } from './progress.ts';
 import { keepReadingPlace } from './reading-place.ts';
 import { showResult } from './result.ts';
@@ -83,7 +83,6 @@ function followPage(session: Session, page: RunbookPage): void {
   for (const view of views) {
     startAnswers(view);
     startBasis(view);
-    startSecondPerson(view);
     startFilling(view);
     startSql(view);
     page.watch(() => showResult(view));
@@ -93,6 +92,7 @@ function followPage(session: Session, page: RunbookPage): void {
   const demo = root.querySelector<HTMLElement>('[data-demo]');
   if (demo) startDemo(demo, views);
   startChooser(session, page);
+  startOpenWork(session, page);
   startGuideButton(page);
   page.watch(() => hideOtherTabs(root));
   page.watch(() => showProgress(session, page));

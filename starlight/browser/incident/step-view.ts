@@ -4,9 +4,12 @@ import {
   type Block,
   findHolds,
   type Hold,
+  type Obstacle,
   type Offer,
   offerStep,
   type Replay,
+  readOfferStatus,
+  type StepStatus,
 } from '../../../runner/incident/log/index.ts';
 import { all, element } from '../dom.ts';
 import type { RunbookPage } from '../page.ts';
@@ -51,9 +54,18 @@ export class StepView implements Block {
     return offer;
   }
 
-  /** These steps hold this one back. It is offered if there are none. */
+  /** Its command is offered if there are none. */
+  get obstacles(): readonly Obstacle[] {
+    return assessOffer(this.replay, this.file, this.steps, this.offer);
+  }
+
+  /** These steps hold this one back. */
   get holds(): readonly Hold[] {
-    return findHolds(assessOffer(this.replay, this.file, this.steps, this.offer));
+    return findHolds(this.obstacles);
+  }
+
+  get status(): StepStatus {
+    return readOfferStatus(this.replay, this.file, this.steps[0], this.offer);
   }
 
   /** Already while the first value is typed: if the page moved when the field is left, that click would miss. */

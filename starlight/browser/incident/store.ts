@@ -32,11 +32,19 @@ export function removeOldIncidents(): void {
     if (measureIdleMs(incident) > 30 * 24 * hourMs) localStorage.removeItem(prefix + id);
 }
 
-/** Otherwise a bookmark or a restored tab does not continue it: the reader has to choose it. */
-export function isOpen(incident: Incident, idleHours = 12): boolean {
-  return incident.entries.at(-1)?.kind !== 'close' && measureIdleMs(incident) < idleHours * hourMs;
+export function isClosed({ entries }: Incident): boolean {
+  return entries.at(-1)?.kind === 'close';
 }
 
-function measureIdleMs({ entries, startedAt }: Incident): number {
-  return Date.now() - Date.parse(entries.at(-1)?.at ?? startedAt);
+/** Only such an incident is offered unasked, or continued without a notice about its age. */
+export function isRecent(incident: Incident, idleHours = 12): boolean {
+  return !isClosed(incident) && measureIdleMs(incident) < idleHours * hourMs;
+}
+
+export function findLastUse({ entries, startedAt }: Incident): string {
+  return entries.at(-1)?.at ?? startedAt;
+}
+
+function measureIdleMs(incident: Incident): number {
+  return Date.now() - Date.parse(findLastUse(incident));
 }

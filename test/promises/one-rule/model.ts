@@ -209,7 +209,12 @@ export class Model {
       const finds = step.kind === 'find' && goal.uses.includes('PORT');
       const names: readonly Name[] = finds ? ['PORT'] : step.uses;
       const isCleared = result && names.every((name) => result.values[name] === values[name]);
-      return goal.kind === 'destructive' && !isCleared;
+      const isOtherTenant =
+        step.kind === 'check' &&
+        [step, goal].every(({ uses }) => uses.includes('TENANT')) &&
+        result !== undefined &&
+        result.values.TENANT !== values.TENANT;
+      return isOtherTenant || (goal.kind === 'destructive' && !isCleared);
     });
   }
 

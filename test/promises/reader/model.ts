@@ -13,6 +13,8 @@ export interface Fact {
   readonly row: Row | undefined;
   /** These are the values that the page has shown, with those that the step has captured. */
   readonly values: Values;
+  /** These are the names of the values that it has captured. */
+  readonly captured: readonly string[];
   /** The answer was derived from the one before it, and is taken back with that. */
   readonly isDerived: boolean;
 }
@@ -28,6 +30,8 @@ export class Model {
   readonly #pages: ReadonlyMap<string, Runbook & { readonly links: Values }>;
   #facts: Fact[] = [];
   #overrides: Permit[] = [];
+  /** The reader has typed these values, or a step has found them. Any other changes only as the pages hand it on. */
+  readonly #given = new Set<string>();
 
   constructor(pages: ReadonlyMap<string, Runbook & { readonly links: Values }>) {
     this.#pages = pages;
@@ -35,6 +39,11 @@ export class Model {
 
   learn(fact: Fact): void {
     this.#facts.push(fact);
+    for (const name of fact.captured) this.#given.add(name);
+  }
+
+  type(name: string): void {
+    this.#given.add(name);
   }
 
   /** The reader has chosen *Go on anyway* at this step. */
@@ -52,6 +61,29 @@ export class Model {
   /** Returns whether a click on this step would contradict its own output. */
   hasFailed(file: string, step: Step, values: Values): boolean {
     return this.#listFacts(file, step, values).at(-1)?.verdict === 'failed';
+  }
+
+  /** Returns whether the step may have a tick while the page shows these values. In a loop, each element has to allow it. */
+  allowsTick(file: string, step: Step, values: Values): boolean {
+    const elements = (step.each ?? []).flatMap(({ element, only }) => (only ? [] : element));
+    const turns = Map.groupBy(this.#listFacts(file, step, {}), (fact) =>
+      elements.map((name) => fact.values[name]).join(),
+    );
+    const lasts = [...turns.values()].flatMap((facts) => facts.at(-1) ?? []);
+    return lasts.length > 0 && lasts.every((last) => this.#isSuccess(step, last, values, elements));
+  }
+
+  #isSuccess(step: Step, fact: Fact, values: Values, elements: readonly string[]): boolean {
+    if (fact.id !== step.id || fact.verdict !== 'passed' || step.isForLater) return false;
+    if (fact.row && !/^(?:Continue(?! anyway)|Done|Return|Undo|Verification)/.test(fact.row.title))
+      return false;
+    const found = this.#facts.slice(this.#facts.indexOf(fact)).flatMap((each) => each.captured);
+    return Array.from(step.code.matchAll(/\$\{?([A-Z_]+)/g), ([, name = '']) => name).every(
+      (name) =>
+        [...elements, ...found].includes(name) ||
+        !(name in fact.values && name in values && this.#given.has(name)) ||
+        fact.values[name] === values[name],
+    );
   }
 
   /** Returns whether the step must not be offered while the page shows these values. */
@@ -113,12 +145,26 @@ export class Model {
       const hasFailed = facts.findLast(({ verdict }) => verdict !== 'open')?.verdict === 'failed';
       const isUndone = facts.length > 0 && last?.id !== step.id;
       if (hasFailed && !isOwnRemedy && !isUndone) return false;
-      if (goal.risk !== 'destructive' || at <= spent || step.isForLater) return true;
+      if (at <= spent || step.isForLater) return true;
+      if (goal.risk !== 'destructive')
+        return !last || !this.#hasCheckedOtherValue(step, last, search, chosen.slice(at + 1));
       if (step.each?.some(({ list, only }) => !only && values[list] === '')) return true;
       if (last?.verdict !== 'passed' || isUndone) return false;
       if (step.decision && this.#follow(file, step, last.row) !== next) return false;
       return hasSameValues(step, last.values, values, chosen.slice(at + 1));
     });
+  }
+
+  /** Returns whether a check has passed with another value of a parameter that the goal names too. */
+  #hasCheckedOtherValue(step: Step, fact: Fact, search: Search, later: readonly Step[]): boolean {
+    const { file, goal, values } = search;
+    if (step.risk !== 'read-only' || step.isByHand || fact.verdict !== 'passed') return false;
+    const shared = (this.#pages.get(file)?.runbook?.parameters ?? [])
+      .map(({ name }) => name)
+      .filter((name) => fact.values[name] && values[name])
+      .filter((name) => new RegExp(`\\$\\{?${name}\\b`).test(goal.code));
+    const now = Object.fromEntries(shared.map((name) => [name, values[name] ?? '']));
+    return !hasSameValues(step, fact.values, { ...fact.values, ...now }, later);
   }
 
   /** In a loop, only the facts about the present element count. A finished undo is a fact about its change too. */

@@ -121,7 +121,9 @@ async function takeTurn(
   if (reused) return { ...turn, answer: 'reused', entries: [reused] };
   const output = readTerminal(visit);
   // Only a paste can show that a tool has refused.
-  const isClicked = selection === 'no' && visit.refusal === undefined;
+  // Without its command, empty output is no answer.
+  const isEmpty = selection === 'bare' && output?.trim() === '';
+  const isClicked = (selection === 'no' && visit.refusal === undefined) || isEmpty;
   if (output === undefined || position.step.isByHand || isClicked) {
     const entries = answerWithClick(before, block, visit.row?.index, visit.captured ?? {});
     return { ...turn, answer: 'clicked', entries };

@@ -2,6 +2,7 @@
 import { createSeededRandom, type Random } from '../../../cluster/io/random.ts';
 import { listHolds } from '../../../runner/incident/log/holds/holds.ts';
 import {
+  agreesWith,
   allSteps,
   answerWithClick,
   answerWithOutput,
@@ -22,6 +23,7 @@ import {
   Replay,
   type SiteLibrary,
   shareIncident,
+  sumUpSteps,
 } from '../../../runner/incident/log/index.ts';
 import type { Step } from '../../../runner/model/runbook.ts';
 import type { LoggedVisit } from '../../../runner/model/trace.ts';
@@ -43,7 +45,10 @@ export type Action =
     }
   | { readonly kind: 'confirm' | 'override'; readonly block: Block }
   | { readonly kind: 'type'; readonly file: string; readonly name: string; readonly value: string }
-  | { readonly kind: 'back' | 'reload' | 'link' | 'file' };
+  /** In another tab, the reader opens a link to the same page with another value. */
+  | { readonly kind: 'second'; readonly name: string; readonly value: string }
+  /** With `days`, they come back after three of them. */
+  | { readonly kind: 'back' | 'reload' | 'link' | 'file' | 'days' };
 
 /** A move is an action, with what the model and the product say afterward about the changes of its page. */
 export interface Move {
@@ -56,6 +61,11 @@ export interface Move {
   readonly file: string;
   readonly forbidden: readonly Step[];
   readonly offered: readonly Step[];
+  /** The page gives these steps a tick, and the model allows none for those in `unticked`. */
+  readonly ticked: readonly Step[];
+  readonly unticked: readonly Step[];
+  /** The link of a second incident would have joined this one. */
+  readonly isJoined: boolean;
   /** A click has passed over the step's own failure without a question. */
   readonly isUnasked: boolean;
 }
@@ -95,6 +105,7 @@ export class RandomReader {
         step,
         cursor: after.standAt(file, step),
       }));
+      const steps = allSteps(after.library.getPage(file));
       yield {
         action,
         isTaken,
@@ -107,6 +118,12 @@ export class RandomReader {
         offered: changes.flatMap(({ step, cursor }) =>
           listHolds(after, file, [step], cursor).length === 0 ? step : [],
         ),
+        ticked: steps.filter((step) => sumUpSteps(after, file, [step]) === 'passed'),
+        unticked: steps.filter(
+          (step) => !this.#model.allowsTick(file, step, after.standAt(file, step).variables),
+        ),
+        isJoined:
+          action.kind === 'second' && agreesWith(after, file, { [action.name]: action.value }),
         isUnasked: contradicts && !wasAsked,
       };
     }
@@ -123,10 +140,12 @@ export class RandomReader {
     const next = cursor.position?.file === this.#file ? cursor.position.step : undefined;
     const step = (this.#random.fraction() < 0.4 && next) || (this.#pick(steps) as Step);
     const block = { file: this.#file, steps: [step] } as const;
-    if (chance < 0.55) return this.#answerAsRecorded(block);
+    if (chance < 0.52) return this.#answerAsRecorded(block);
+    if (chance < 0.58) return this.#changeAnswer();
     if (chance < 0.7) return this.#pasteAnything(block);
     if (chance < 0.78) return this.#clickAnything(block);
-    if (chance < 0.87) return this.#typeAnything();
+    if (chance < 0.85) return this.#typeAnything();
+    if (chance < 0.87) return this.#openSecond();
     if (chance < 0.9) {
       const held = listChanges(this.#replay, this.#file).filter(
         (each) => !isOffered(this.#replay, { file: this.#file, steps: [each] }),
@@ -135,7 +154,9 @@ export class RandomReader {
       return chosen && { kind: 'override', block: { file: this.#file, steps: [chosen] } };
     }
     if (visits.length === 0) return undefined;
-    return { kind: this.#pick(['back', 'back', 'reload', 'link', 'file'] as const) ?? 'back' };
+    return {
+      kind: this.#pick(['back', 'back', 'reload', 'link', 'file', 'days'] as const) ?? 'back',
+    };
   }
 
   /** Gives the answer that this run has for the step, or else that of another run. A question is answered with yes. */
@@ -152,6 +173,25 @@ export class RandomReader {
     const text = step.isByHand ? undefined : readTerminal(visit);
     if (text?.trim() && this.#random.fraction() < 0.5) return { kind: 'paste', block, text };
     return this.#click(block, visit.row?.index, visit.captured ?? {});
+  }
+
+  /** Goes back to a step of this page whose table has had an answer, and chooses any row there. */
+  #changeAnswer(): Action | undefined {
+    const answered = this.#replay.visits.filter(
+      ({ file, row }) => file === this.#file && row !== undefined,
+    );
+    const visit = this.#pick(answered);
+    return visit && this.#clickAnything({ file: visit.file, steps: [visit.step] });
+  }
+
+  #openSecond(): Action | undefined {
+    const { library, cursor } = this.#replay;
+    const { parameters = [] } = library.getPage(this.#file).runbook ?? {};
+    const other = parameters.filter(
+      ({ name, example, choices }) => !choices && (cursor.variables[name] ?? example) !== example,
+    );
+    const parameter = this.#pick(other);
+    return parameter && { kind: 'second', name: parameter.name, value: parameter.example };
   }
 
   #pasteAnything(block: Block): Action | undefined {
@@ -216,6 +256,7 @@ export class RandomReader {
       case 'override':
         return this.#override(action.block);
       case 'type':
+        this.#model.type(action.name);
         return this.#log([{ ...action, kind: 'value', at }]);
       case 'back':
         this.#model.takeBack();
@@ -223,6 +264,11 @@ export class RandomReader {
       case 'reload':
         this.#replay = new Replay(library, parseIncident(JSON.stringify(incident)) as Incident);
         return;
+      case 'second':
+        return;
+      case 'days':
+        this.#replay = new Replay(library, moveIntoPast(incident));
+        return this.#log([{ kind: 'resume', at }]);
       case 'link':
         return this.#open(await decodeIncident(await encodeIncident(shareIncident(replay))));
       case 'file':
@@ -255,6 +301,7 @@ export class RandomReader {
           verdict: ({ pass: 'passed', fail: 'failed' } as const)[outcome as 'pass'] ?? 'open',
           row: step.decision?.rows.find((row) => describeWhen(row) === entry.row),
           values: { ...this.#replay.standAt(file, step).variables, ...captured },
+          captured: Object.keys(captured ?? {}),
           isDerived: entry.source === 'reuse',
         });
       }
@@ -280,8 +327,15 @@ export class RandomReader {
   }
 }
 
+/** Returns the incident as it is three days later. */
+export function moveIntoPast(incident: Incident): Incident {
+  const move = (time: string) => new Date(Date.parse(time) - 3 * 24 * 3_600_000).toISOString();
+  const entries = incident.entries.map((entry) => ({ ...entry, at: move(entry.at) }));
+  return { ...incident, startedAt: move(incident.startedAt), entries };
+}
+
 export function describeAction(action: Action): string {
-  if (action.kind === 'type') return `type ${action.name}=${action.value}`;
+  if ('name' in action) return `${action.kind} ${action.name}=${action.value}`;
   return 'block' in action ? `${action.kind} ${action.block.steps[0].id}` : action.kind;
 }
 

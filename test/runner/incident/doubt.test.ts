@@ -38,7 +38,14 @@ const begin = () => createReader([page], { values: { NODE: 'db-b' } });
 test.each([
   ['the expected node', 'stopped db-b', 'pass', 'export NODE=db-b; start "$NODE"'],
   ['another node', 'stopped db-c', 'unjudged', 'doctor'],
-  ['any text', 'lunch at 12?', 'unjudged', 'doctor'],
+  ['nothing', '\n', undefined, 'doctor'],
+  ['a prompt', 'ops@host:~$ ', undefined, 'doctor'],
+  [
+    'the command between two prompts',
+    'ops@host:~$ doctor\nops@host:~$ ',
+    'pass',
+    'export NODE=db-b; start "$NODE"',
+  ],
   ['the command', 'doctor', undefined, 'doctor'],
   ['the command with its prompt', 'ops@host:~$ doctor\r\n', undefined, 'doctor'],
 ])('a paste of %s', async (_, text, outcome, next) => {
@@ -79,8 +86,7 @@ const whole = (output: string, node = 'db-b') =>
 
 test.each([
   ['its own finding', 'NodeDown is true\nstopped db-b critical', undefined],
-  ['a finding that ends with its line', 'stopped db-b\n', undefined],
-  ['a finding that ends in the name', 'stopped db-b', 'cut'],
+  ['a finding alone', 'stopped db-b', undefined],
   ['a finding for another alert', 'DiskFull is true\nstopped db-b critical', 'other-value'],
   ['a cause elsewhere', 'stopped db-c critical', 'other-subject'],
   ['a cause elsewhere, below its command', whole('stopped db-c'), undefined],
@@ -90,8 +96,6 @@ test.each([
     whole('No problem found on db-b').replace('db-b\n', 'db-b\nops@host:~$ NODE=db-c\n'),
     'other-value',
   ],
-  ['an all-clear for this node', 'No problem found on db-a, db-b', undefined],
-  ['an all-clear for another node', 'db-b serving\nNo problem found on db-c', 'unnamed'],
   ['unknown output below its command', whole('all is different'), undefined],
   ['an error below its command', whole('error: no settings'), 'error'],
 ])('the doubt about %s', async (_, text, kind) => {
@@ -118,19 +122,6 @@ test('the log says that the reader has gone on against a failed check, but not a
   const words = 'Went on although the output of `start` had failed';
   expect(await finish((reader) => reader.click('start'))).toContain(words);
   expect(await finish((reader) => reader.paste('start', 'db-b started'))).not.toContain(words);
-});
-
-test('the end of a diagnosis leads to a destructive remedy only if it names the alert', async () => {
-  const withRemedy = diagnosis
-    .replace('word>` | Continue', 'word>` | [Wipe](#wipe)')
-    .replace('```bash name=start', '### Wipe\n\n$&');
-  const ask = async (text: string) => {
-    const reader = createReader([withRemedy], { values: { NODE: 'db-b' } });
-    return (await reader.paste('look', text))[0]?.doubt?.kind;
-  };
-  expect(await ask('stopped db-b critical')).toBe('unnamed');
-  expect(await ask('NodeDown is true\nstopped db-b critical')).toBeUndefined();
-  expect(await ask(whole('stopped db-b critical'))).toBeUndefined();
 });
 
 async function judge(sample: string, text: string) {
@@ -168,7 +159,7 @@ test('an error below the last line of the sample of a change raises a question',
 
 test.each([
   ['lag <integer at most 5>', 'lag 7', 'Unexpected `7`, expected a whole number of at most 5'],
-  ['<word> on <$NODE> in <any>', 'no', 'Unexpected line `no`, expected `… on db-b in …`'],
+  ['<word> on <$NODE> in <any>', 'no', 'The output has no line `… on db-b in …`'],
   ['...\nfreed <bytes>\n...', 'no', 'The output has no line `freed …`'],
 ])('the sample %j and the output %j get the words: %s', async (sample, text, problem) => {
   expect(await judge(sample, text)).toEqual({ outcome: 'fail', problem });

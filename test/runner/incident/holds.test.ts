@@ -101,7 +101,30 @@ describe('a failure', () => {
   });
 });
 
+test('any change is held by a check that has passed with another value of its parameter', () => {
+  const reader = createReader([restore], { labels });
+  expect(reader.holds('stop')).toEqual([]);
+  for (const id of ['archive', 'plan']) reader.click(id);
+  reader.type('NODE', 'b');
+  expect([reader.holds('archive'), reader.holds('stop')]).toEqual([[], ['plan other-values']]);
+});
+
 describe('a destructive step', () => {
+  test('is not offered by a link to a section below it', () => {
+    const reader = createReader([restore], { labels });
+    reader.add({ kind: 'jump', file: 'p.md', step: 'verify' });
+    expect(reader.holds('wipe')).toEqual(['archive missing', 'plan missing', 'stop missing']);
+  });
+
+  test('is held by an answer on another page that says to stop', () => {
+    const reader = createReader([
+      look('doctor') + table('`unsafe` | Stop: call'),
+      destroy('rebuild'),
+    ]);
+    reader.click('doctor', 0);
+    expect(reader.holds('rebuild')).toEqual(['doctor other-row']);
+  });
+
   test('needs every step on its way, with today’s values and not undone', () => {
     const reader = createReader([restore], { labels });
     expect(reader.holds('wipe')).toEqual(['archive missing', 'plan missing', 'stop missing']);

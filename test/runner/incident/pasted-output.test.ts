@@ -6,7 +6,7 @@ const command = 'ssh "$NODE" restart && echo restarted';
 
 function read(pasted: string, code: string) {
   const values = { NODE: 'db-a' };
-  const offer = { values, command: composeCommand(code, [{ name: 'NODE' }], values) };
+  const offer = { values, needs: [], command: composeCommand(code, [{ name: 'NODE' }], values) };
   return readPaste(pasted, [{ code, language: 'shell' }], offer);
 }
 

@@ -8,12 +8,13 @@ import {
   createOverride,
   type Entry,
   findHolds,
-  findResult,
   type Incident,
   offerStep,
   parseIncident,
   Replay,
+  readOfferStatus,
   SiteLibrary,
+  sumUpSteps,
 } from '../../../runner/incident/log/index.ts';
 import { parseRunbook, publishPage } from '../../../runner/index.ts';
 import { page } from '../plan/walk/walk-pages.ts';
@@ -61,8 +62,22 @@ export function createReader(texts: readonly string[], start: Partial<Incident> 
         ? offer(position.step.id).command.text.replaceAll('\n', '; ')
         : (halt?.reason ?? 'the end');
     },
-    hasResult: (id: string) =>
-      findResult(replay(), find(id).file, find(id).steps[0], offer(id)) !== undefined,
+    hasResult(id: string) {
+      const { state } = readOfferStatus(replay(), find(id).file, find(id).steps[0], offer(id));
+      return !['not-done', 'outdated', 'undone'].includes(state);
+    },
+    /** Returns the state that the list of steps shows for these together. */
+    state: (...ids: [string, ...string[]]) =>
+      sumUpSteps(
+        replay(),
+        find(ids[0]).file,
+        ids.flatMap((id) => find(id).steps),
+      ),
+    obstacles: (id: string) =>
+      assessOffer(replay(), find(id).file, find(id).steps, offer(id)).map(({ kind }) => kind),
+    grant: (id: string, entry: object) =>
+      add({ file: find(id).file, step: id, values: offer(id).values, ...entry }),
+    answer: (id: string, text: string) => answerWithOutput(replay(), find(id), text),
     holds: (id: string) => listHolds(id).map(({ step, reason }) => `${step.id} ${reason}`),
     override: (id: string) =>
       add(createOverride({ file: find(id).file, step: find(id).steps[0] }, listHolds(id))),

@@ -77,7 +77,6 @@ test('the same command on the next page is not asked for again', async () => {
     change('free $DISK');
   const reader = createReader([first, second]);
   await reader.paste('doctor', 'full sda');
-  await reader.confirm('doctor');
   expect(reader.next()).toBe('export DISK=sda; free $DISK');
 });
 
@@ -192,7 +191,6 @@ test.each([
     look('more', attribute) + table('`full` | Continue') + change('free'),
   ]);
   await reader.paste('doctor', 'full');
-  await reader.confirm('doctor');
   expect(reader.next()).toBe(next);
 });
 

@@ -31,7 +31,6 @@ test('a refused plan holds the restore back, and going on takes a second click t
   await operator.step.getByRole('button', { name: 'Go on anyway' }).click();
   await expect(operator.step).toHaveId('step-restore');
   await expect(operator.step.locator('.step-basis')).toContainText('refused: the archived logs');
-  await expect(copy).toBeVisible();
   expect(await operator.readLog()).toContain('Went on although the output of `dry-run` had failed');
 });
 
@@ -46,6 +45,7 @@ test('a hold names its check, leads back to it, and outlasts other steps, values
   await expect(await paste(page, 'dry-run', plan)).toContainText('as expected');
   await operator.type('TARGET', '2026-01-04 09:59 UTC');
   await expect(hold).toContainText(`done with TARGET=${moment}, which has changed since`);
+  await expect(page.locator('.facts [data-stage~="dry-run"]')).toContainText('outdated');
 
   await expect(await paste(page, 'dry-run', 'refused: too early')).toContainText('Not as expected');
   await paste(page, 'archive-logs', 'All logs are archived');
@@ -55,7 +55,7 @@ test('a hold names its check, leads back to it, and outlasts other steps, values
   await hold.getByRole('link').click();
   await expect(page).toHaveURL(/#step-dry-run$/);
   await hold.getByRole('button', { name: 'Go on anyway' }).click();
-  await expect(page.locator('#step-restore .is-command .copy button')).toBeVisible();
+  await expect(hold.getByRole('button', { name: 'Let me copy it' })).toBeVisible();
 });
 
 test('a link of a diagnosis without values needs no earlier step', async ({ page }) => {
@@ -78,26 +78,68 @@ test('Next leads to the opening of a new page, and past no warning in it', async
   await expect(operator.step).toBeInViewport();
 });
 
-test('after the end of one page, the bar leads to the first step of the next', async ({ page }) => {
+test('after the end of one procedure, a link to another begins a new log', async ({ page }) => {
   const operator = new Operator(page);
   await operator.open('/operations/distributed-deployment/fresh-three-node-cluster/');
   await page.getByRole('button', { name: 'Done: read-memory' }).click();
-  await expect(operator.bar).toContainText('You have reached the end.');
+  await expect(operator.bar).toContainText(/Not finished: .* was skipped/);
   await page.locator('main a[href*="declare-a-cluster-ready/?incident"]').click();
-  await expect(operator.bar.locator('a[href*="#step-list-nodes"]')).toBeVisible();
-  await expect(operator.bar).not.toContainText('reached the end');
+  await page.locator('#step-list-nodes .copy button').click();
+  await expect(operator.bar).toContainText('Declare a cluster ready');
+  expect(await operator.readLog()).not.toContain('read-memory');
 });
 
-test('a destructive step shows its values, and the lines that have led there', async ({ page }) => {
+test('a destructive step takes a click beside its reasons, and a second person for its values', async ({
+  page,
+}) => {
   const operator = new Operator(page);
   await operator.open(restore, { TARGET: moment, LOST_NODES: 'db10, db11' });
   await paste(page, 'archive-logs', 'All logs are archived');
   await expect(await paste(page, 'dry-run', plan)).toContainText('as expected');
-  const basis = page.locator('#step-restore .step-basis');
+  const step = page.locator('#step-restore');
+  const [basis, copy] = [step.locator('.step-basis'), step.locator('.is-command .copy').first()];
   await expect(basis).toContainText(`This will run with TARGET=${moment}, LOST_NODES=db10,db11.`);
   await expect(basis.locator('pre')).toHaveText(plan);
-  const other = `You gave the moment as ${moment}\nThe cluster is restored to 2026-01-04T09:59:00.000Z`;
-  await expect(await paste(page, 'restore', other)).toContainText(`but your target is ${moment}`);
+  await expect(basis).toContainText(/pasted just now.*lacked its command or the next prompt/s);
+  await expect(copy).toBeHidden();
+  await basis.getByRole('button').click();
+  await expect(copy).toBeHidden();
+  await expectNoViolation(page);
+  await page.keyboard.type('Ben\n');
+  await page.reload();
+  await expect(step.getByText('Ben has agreed')).toBeVisible();
+  await expect(copy).toBeVisible();
+  await operator.type('LOST_NODES', 'db12');
+  await expect(step).not.toContainText('Ben has agreed');
+  await expect(copy).toBeHidden();
+});
+
+test('a failed load test and an unsigned report get no tick, and days later one click leads to the questions', async ({
+  page,
+}) => {
+  const operator = new Operator(page);
+  const validation = '/operations/production-validation/declare-a-cluster-ready/';
+  const step = (id: string) => page.locator(`#step-${id}`);
+  await operator.open(validation, { RATE: '500', LOAD_FOR: '1m', FAULT_FOR: '1m' });
+  await operator.click(1, {}, undefined, step('run-load'));
+  await operator.click(1, {}, undefined, step('sign'));
+  await operator.click();
+  await operator.click(undefined, { MEMBERS: 'db-a' });
+  await operator.click();
+  await operator.click();
+  const stage = (id: string) => page.locator(`.facts [data-stage~="${id}"]`);
+  await expect(stage('run-load')).toHaveAttribute('data-state', 'failed');
+  await expect(stage('sign')).toHaveAttribute('data-state', 'postponed');
+  await expect(operator.bar).toContainText('Not finished: “3. Run the load” has not succeeded');
+
+  await operator.waitDays();
+  await page.goto('/');
+  await operator.open(validation);
+  await expect(page.locator('.open-work')).toContainText('RATE=500');
+  await expectNoViolation(page);
+  await page.getByRole('button', { name: 'Go on with it' }).click();
+  await expect(operator.step).toHaveId('step-list-questions');
+  await expect(operator.step).toBeInViewport();
 });
 
 test('a moment that does not exist, or has no zone, is refused in its field', async ({ page }) => {
@@ -113,14 +155,15 @@ test('a reader who comes back to finalize verifies the cluster, and is then led 
   page,
 }) => {
   const operator = new Operator(page);
-  await operator.open(upgrade);
+  await operator.open(upgrade, { TARGET_VERSION: '0.3.0', BACKUPS: 'none' });
+  await page.getByRole('button', { name: 'Done: plan-finalizing' }).click();
+  await operator.waitDays();
   await page.getByRole('link', { name: 'begin with the Verification' }).click();
   await expect(operator.step).toHaveId('step-verify-alert');
   await operator.paste('The condition is over');
-  await operator.step.getByLabel('TARGET_VERSION').fill('0.3.0');
   await operator.paste('ok    versions are equal  0.3.0\nAll checks passed');
-  await operator.step.getByLabel('BACKUPS').fill('none');
   expect((await operator.copyNext()).id).toBe('finalize');
+  expect(await operator.readLog()).toContain('plan-finalizing');
   await expect(operator.step).not.toContainText('not the next step');
 });
 

@@ -70,7 +70,7 @@ for (const [index, { runbook, url }] of runbooks.entries()) {
         );
       }
       const first = steps[0];
-      if (first === undefined) return;
+      if (first === undefined || isQuestion(first)) return;
       await page.locator(`#step-${first.id} .is-command .copy button`).click();
       expect(await page.evaluate(() => navigator.clipboard.readText())).toEqual(shown[0]);
     });

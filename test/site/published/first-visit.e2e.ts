@@ -32,7 +32,7 @@ test('both pages count every scenario on machines once, and have one figure for 
     const addUp = (pattern: RegExp) =>
       (figures.match(pattern) ?? []).reduce((sum, count) => sum + Number(count), 0);
     expect(addUp(/\d+(?=\s+scenarios ran on)/g), figures).toBe(recorded);
-    expect(addUp(/\d+(?= fixed| kept the clients| handed to)/g), figures).toBe(recorded);
+    expect(addUp(/\d+(?= fixed| completed| kept the clients| handed to)/g), figures).toBe(recorded);
     unseen.add(await page.locator('#unseen-causes + p').innerText());
   }
   expect(unseen.size).toBe(1);
@@ -41,8 +41,8 @@ test('both pages count every scenario on machines once, and have one figure for 
 test('the README has the figures of the site', async ({ page }) => {
   await page.goto('/status/');
   const text = await page.locator('main').innerText();
-  const [, all, fixed, served, handed] =
-    /(\d+)\s+scenarios ran on Debian machines\s+(\d+) fixed, (\d+) kept .*?(\d+) handed/.exec(
+  const [, all, fixed, completed, served, handed] =
+    /(\d+)\s+scenarios ran on Debian machines\s+(\d+) fixed, (\d+) completed without an alert, (\d+) kept .*?(\d+) handed/.exec(
       text,
     ) ?? [];
   const [, onKubernetes] = /(\d+)\s+scenarios ran on Kubernetes/.exec(text) ?? [];
@@ -52,7 +52,7 @@ test('the README has the figures of the site', async ({ page }) => {
     `All ${all} scenarios on machines and all ${onKubernetes} on Kubernetes`,
   );
   expect(readme).toContain(
-    `in ${fixed}, keeps the clients served in ${served}, and in ${handed} shows`,
+    `in ${fixed}, completes the work in ${completed} that have no alert, keeps the clients served in ${served}, and in ${handed} shows`,
   );
   expect(readme).toContain(`in ${shown} of the ${incidents} scenarios`);
 });

@@ -95,8 +95,8 @@ test('text that is not the output is called that, and leads nowhere without a qu
   const { command: copied } = await operator.copyNext();
   for (const [text, answer] of [
     [copied, 'This is the command, not its output'],
-    ['No problem found on db-c', 'It does not mention db-b'],
-    ['lunch at 12?', 'This page does not recognize your text'],
+    ['ops@desk:~$ ', 'This has no output'],
+    ['error: no settings', 'This reads like an error'],
   ] as const) {
     await expect(await paste(reader, 'diagnose', text)).toContainText(answer);
     await expect(operator.step).toHaveId('step-diagnose');
@@ -317,7 +317,7 @@ test('the first command needs neither the script nor the data of the incident, w
   await expect(reader.getByText('The page cannot track your steps')).toBeVisible();
   await expect(reader.locator(`${command} .value-line`)).toHaveText('export NODE=db-b');
   await expect.poll(() => sizes.length).toBe(2);
-  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(250_000);
+  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(230_000);
 });
 
 test('the row for another known cause asks for that cause, and leads to its fix', async ({
@@ -359,6 +359,7 @@ test('the link that a diagnosis prints continues its incident, but not one about
   await operator.open(`${alertLink}db-b`);
   await operator.copyNext();
   await operator.open(`${page}?NODE=db-c#restart-the-node`);
+  await expect(operator.bar.getByRole('button', { name: /^Continue/ })).toHaveCount(0);
   expect(await operator.readLog()).not.toContain('EngramNodeDown');
   await operator.open(`${page}?NODE=db-b#restart-the-node`);
   await expect(operator.step).toHaveId('step-restart-node');

@@ -93,6 +93,8 @@ async function expectSuccess(operator: Operator, scenario: string, habit: Habit,
     run?.steps.find(({ outcome }) => outcome === 'fail') ?? run?.steps.findLast(({ row }) => row);
   expect(run?.outcome, `seed ${seed}: ${run?.reason}\n${last?.stdout}${last?.stderr}`).toBe('pass');
   expect(run?.steps.find(({ id }) => id === 'audit')?.outcome).toBe('pass');
-  await expect(operator.bar).toContainText(run?.handOver ? 'Stopped' : 'You have reached the end.');
+  await expect(operator.bar).toContainText(
+    run?.handOver ? 'Stopped' : /You have reached the end|work for another day/,
+  );
   return run?.facts?.['HIT'];
 }

@@ -27,27 +27,19 @@ test('of a good plan and a refused one, the last counts', async ({ page }) => {
   await expect(await paste(page, 'dry-run', corrected)).toContainText('Your output is as expected');
 });
 
-test('another command, or the end of a diagnosis, does not lead to a rebuild by itself', async ({
-  page,
-}) => {
+test('the output of another command does not lead to a rebuild by itself', async ({ page }) => {
   await new Operator(page).open(majority);
-  const finding = 'log-damaged  db-b  critical\n  Its log has a gap\n';
-  const other = `${prompt}engram-ops doctor --node db-b\n${finding}${prompt}`;
-  for (const [text, question] of [
-    [other, 'output of engram-ops doctor --node db-b, which is not'],
-    [finding, 'It does not mention EngramMajorityLost'],
-  ] as const) {
-    const result = await paste(page, 'diagnose', text);
-    await expect(result).toContainText(question);
-    await expect(result.locator('.next')).toHaveCount(0);
-  }
+  const other = `${prompt}engram-ops doctor --node db-b\nlog-damaged  db-b  critical\n${prompt}`;
+  const result = await paste(page, 'diagnose', other);
+  await expect(result).toContainText('output of engram-ops doctor --node db-b, which is not');
+  await expect(result.locator('.next')).toHaveCount(0);
 });
 
 test('a freeze of other nodes is not as expected', async ({ page }) => {
   const operator = new Operator(page);
   await operator.open(`${majority}#save-what-the-remaining-nodes-have`);
   const question = page.locator('#step-name-remaining');
-  await operator.click(undefined, { REMAINING: 'db-a,db-b' }, undefined, question);
+  await operator.click(undefined, { REMAINING: 'db-a, db-b' }, undefined, question);
   await expect(await paste(page, 'save-remaining', 'Frozen and saved: db-c,db-d')).toContainText(
     'This output is for db-c,db-d, and you have chosen db-a,db-b',
   );
@@ -67,21 +59,5 @@ test('the upgrade names the other release of a plan, a refusal or a result', asy
     const result = await paste(page, step, text);
     await expect(result).toContainText('This output is for 0.3.0, and you have chosen 0.2.0');
     await expect(result).toHaveAttribute('data-verdict', 'failed');
-  }
-});
-
-test('the validation is not green for a check that has not passed', async ({ page }) => {
-  await new Operator(page).open('/operations/production-validation/declare-a-cluster-ready/');
-  const report = 'Report: validation/report.html';
-  for (const [step, text, meaning] of [
-    ['run-load', `failed        sustained-load  The load\n${report}`, 'The load test has failed'],
-    ['run-load', `inconclusive  sustained-load  The load\n${report}`, 'has proved nothing'],
-    ['run-rest', `${report}\n1 failed, 12 passed\nNot ready: do not sign`, 'A check has failed'],
-    ['list-questions', `${report}\n1 failed\nNot ready: do not sign`, 'Repeat the step'],
-    ['list-questions', `${report}\n32 unanswered\nIncomplete: do not sign yet`, 'Answer or waive'],
-  ] as const) {
-    const result = await paste(page, step, text);
-    await expect(result).toContainText(meaning);
-    await expect(result).not.toHaveAttribute('data-verdict', 'passed');
   }
 });

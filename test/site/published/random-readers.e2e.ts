@@ -1,4 +1,5 @@
-// A few of the random readers act on the built site, where no change that the model forbids may have a copy button.
+// A few of the random readers act on the built site, where no change that the model forbids may have a copy button,
+// and no step a tick.
 import { expect, type Page, test } from '@playwright/test';
 import type { Incident } from '../../../runner/incident/log/index.ts';
 import {
@@ -58,7 +59,13 @@ function countResults(page: Page): Promise<number> {
   });
 }
 
-async function compare(page: Page, { forbidden, offered }: Move): Promise<void> {
+async function compare(page: Page, { forbidden, offered, unticked }: Move): Promise<void> {
+  const ticks = await page
+    .locator('.facts [data-stage][data-state="passed"]')
+    .evaluateAll((stages) => stages.map((stage) => stage.getAttribute('data-stage') ?? ''));
+  // A row may have led past some steps of a stage, but not past its first.
+  const firsts = ticks.map((ids) => ids.split(' ')[0]);
+  expect(unticked.filter(({ id, each }) => !each && firsts.includes(id))).toEqual([]);
   for (const { id } of forbidden)
     await expect(page.locator(`#step-${id} .is-command .copy`)).toHaveCSS('display', 'none');
   for (const { id } of offered)
@@ -71,10 +78,29 @@ async function act(operator: Operator, move: Move): Promise<void> {
   if ('block' in action) return await answer(operator, action, move);
   if (action.kind === 'type') return await type(operator, action.name, action.value);
   if (action.kind === 'reload') return void (await page.reload());
+  if (action.kind === 'second') return await openSecond(page, action.name, action.value);
+  if (action.kind === 'days') {
+    await operator.waitDays();
+    await page.reload();
+    return await expect(operator.bar).toContainText('This log was last used on');
+  }
   await operator.bar.getByText('Log', { exact: true }).click();
   if (action.kind !== 'back') return await handOver(operator, action.kind, move);
   await page.getByRole('button', { name: 'Take back the last answer' }).click();
   await page.keyboard.press('Escape');
+}
+
+/** The other tab is offered nothing that would turn this incident to its value. Its own log is removed again. */
+async function openSecond(page: Page, name: string, value: string): Promise<void> {
+  const keys = await page.evaluate(() => Object.keys(localStorage));
+  const second = new Operator(await page.context().newPage());
+  await second.open(`${new URL(page.url()).pathname}?${new URLSearchParams({ [name]: value })}`);
+  await expect(second.page.locator('.open-work button, .incident-notice button')).toHaveCount(0);
+  await second.page.close();
+  await page.evaluate((kept) => {
+    for (const key of Object.keys(localStorage))
+      if (!kept.includes(key)) localStorage.removeItem(key);
+  }, keys);
 }
 
 async function answer(

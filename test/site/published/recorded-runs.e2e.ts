@@ -1,6 +1,6 @@
 // A reader follows only Next on the built site, and pastes what a recorded run has printed.
 import { expect, type Locator, test } from '@playwright/test';
-import { classOf, stepsBelow } from '../../../runner/incident/log/index.ts';
+import { classOf, isQuestion, stepsBelow } from '../../../runner/incident/log/index.ts';
 import { playRun, type Turn } from '../../promises/reader/play.ts';
 import {
   listRecordedRuns,
@@ -64,15 +64,13 @@ async function takeTurn(operator: Operator, turn: Turn): Promise<void> {
   await expect(step.locator('.answer')).toBeVisible();
   if (!isChosen && before.visits.length > 0)
     await expect(step).toHaveAttribute('aria-current', 'step');
-  if (
-    !isChosen &&
-    before.visits.some(({ step }) => !step.isByHand) &&
-    classOf(block.steps[0]) === 'destructive'
-  )
-    await expect(step.locator('.step-basis')).toBeVisible();
+  const consent = step.getByRole('button', { name: 'Let me copy it' });
+  await expect(consent).toHaveCount(Number(classOf(block.steps[0]) === 'destructive'));
 
-  await step.getByRole('button', { name: 'Copy to clipboard' }).click();
-  await expect.poll(() => operator.readClipboard()).toBe(command);
+  if (!isQuestion(block.steps[0])) {
+    await operator.copy(step);
+    await expect.poll(() => operator.readClipboard()).toBe(command);
+  }
   if (answer === 'clicked') {
     const row = visit.row?.index;
     return operator.click(row, visit.captured, block.steps[0].decision?.rows[row ?? -1]?.via, step);

@@ -54,6 +54,9 @@ test('the log has the reader, the second person and a note, also after a reload'
   page,
 }) => {
   await choose(page, 'errors');
+  await page.getByRole('button', { name: 'Answer: last-good' }).click();
+  await giveBuild(page, '41');
+  await page.getByRole('button', { name: 'Let me copy it' }).click();
   await page.getByLabel('Who has agreed?').fill('bob');
   await page.keyboard.press('Enter');
   await page.locator('.incident-log summary').click();
@@ -64,10 +67,10 @@ test('the log has the reader, the second person and a note, also after a reload'
   await page.reload();
   await page.locator('.incident-log summary').click();
   await expect(page.locator('.incident-log li').nth(-3)).toContainText(
-    'roll-back was approved by bob',
+    'roll-back with BUILD=41 was approved by bob',
   );
   await expect(page.locator('.incident-log li').nth(-2)).toContainText('The reader is alice');
   await expect(page.locator('.incident-log li').last()).toContainText(
-    'last-good: <b>began</b> at 10:17',
+    'roll-back: <b>began</b> at 10:17',
   );
 });

@@ -36,6 +36,7 @@ test('tabs, spaces at line ends, comments in here-documents, quotes and brackets
 test('steps inside lists, with indented fences, are steps like any other', async ({ page }) => {
   await page.getByLabel('PID').fill('9');
   for (const { id, code } of steps) {
+    if (id === 'forget') await page.getByRole('button', { name: 'Let me copy it' }).click();
     await page.locator(`#step-${id} .copy button`).click();
     expect(await page.evaluate(() => navigator.clipboard.readText()), id).toBe(
       code.includes('$PID') ? `export PID=9\n${code}` : code,

@@ -1,6 +1,7 @@
 // An operator who has only a link, a browser and a terminal. It knows the page by what is visible.
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { SiteLibrary } from '../../../runner/incident/log/index.ts';
+import { moveIntoPast } from '../../promises/reader/random-reader.ts';
 import type { TracedRun } from '../../promises/reader/recorded-runs.ts';
 
 /** Returns the address at which a reader begins a recorded run. */
@@ -55,10 +56,25 @@ export class Operator {
     const hasBegun = await link.isVisible();
     if (hasBegun) await link.click();
     const step = hasBegun ? this.step : await this.#findStart();
-    await step.getByRole('button', { name: 'Copy to clipboard' }).click();
-    await expect(this.bar).toBeVisible();
+    await expect(step.locator('.answer')).toBeAttached();
     const id = (await step.getAttribute('id'))?.replace('step-', '') ?? '';
+    // A question has nothing to copy.
+    if ((await step.getAttribute('data-question')) !== null) return { id, command: '' };
+    await this.copy(step);
+    await expect(this.bar).toBeVisible();
     return { id, command: await this.readClipboard() };
+  }
+
+  /** Gives the click that a destructive step takes and the name of a second person, if the step asks for them. */
+  async copy(step: Locator): Promise<void> {
+    const consent = step.getByRole('button', { name: 'Let me copy it' });
+    if (await consent.isVisible()) await consent.click();
+    const secondPerson = step.getByLabel('Who has agreed?');
+    if (await secondPerson.isVisible()) {
+      await secondPerson.fill('Ben');
+      await secondPerson.press('Enter');
+    }
+    await step.getByRole('button', { name: 'Copy to clipboard' }).click();
   }
 
   readClipboard(): Promise<string> {
@@ -95,7 +111,9 @@ export class Operator {
     await this.choose(step, row, via);
     await this.fillIn(values);
     if (row !== undefined)
-      await expect(this.step.or(this.bar.getByText(/Stopped|the end|is needed/))).toBeVisible();
+      await expect(
+        this.step.or(this.bar.getByText(/Stopped|the end|is needed|Not finished|no further step/)),
+      ).toBeVisible();
   }
 
   /** Clicks Done or a row, and answers no question but the one about a shared row's cause. */
@@ -120,7 +138,7 @@ export class Operator {
   async fillIn(values: Readonly<Record<string, string>>): Promise<void> {
     const form = this.page.locator('form', { hasText: /Enter this from your output|Your answer:/ });
     for (const [name, value] of Object.entries(values))
-      await form.getByLabel(name, { exact: true }).fill(value);
+      await form.locator(`[name="${name}"]`).fill(value);
     if (Object.keys(values).length > 0) await form.getByRole('button').click();
   }
 
@@ -132,12 +150,24 @@ export class Operator {
     return this.readClipboard();
   }
 
+  /** Lets three days pass for every log of this browser. */
+  async waitDays(): Promise<void> {
+    const stored = await this.page.evaluate(() => Object.entries(localStorage));
+    const moved = stored
+      .filter(([key]) => key.startsWith('runbook:incident:'))
+      .map(([key, text]) => [key, JSON.stringify(moveIntoPast(JSON.parse(text)))]);
+    await this.page.evaluate(
+      (all) => void Object.assign(localStorage, all),
+      Object.fromEntries(moved),
+    );
+  }
+
   async countEntries(words: string): Promise<number> {
     return (await this.readLog()).split(words).length - 1;
   }
 
   async #findStart(): Promise<Locator> {
-    const isOver = await this.bar.getByText('You have reached the end.').isVisible();
+    const isOver = await this.bar.getByText(/You have reached the end|Not finished/).isVisible();
     const heading = this.page.getByRole(
       'heading',
       isOver ? { name: 'Rollback', exact: true } : { level: 1 },

@@ -64,7 +64,7 @@ async function guideFromPage(
   const carried = await readIncidentLink(wanted, given);
   refuseContradictions({ ...given, ...carried });
   const guided = await placeLinkedIncident(carried.incident, given, io);
-  const { path, values }: FoundPage = guided
+  const { path, values, alertName }: FoundPage = guided
     ? { path: guided.incident.file, values: {} }
     : await findPage(wanted, given, io);
   const isLive = given.fixture !== true;
@@ -83,6 +83,7 @@ async function guideFromPage(
     ...(guided && { incident: guided.incident }),
     param: { ...values, ...stated },
     fromLink,
+    alertName,
   };
   refuseKind(page, path);
   if (!isLive) refusePractice(page, opened);

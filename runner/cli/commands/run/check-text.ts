@@ -68,7 +68,7 @@ export function formatCheckSummary(
 ): string {
   const ran = pages.reduce((sum, page) => sum + page.ran, 0);
   const total = pages.flatMap(({ planned }) => allSteps(planned.plan.runbook)).length;
-  const checked = pages.filter(({ report }) => report !== undefined).length;
+  const checked = pages.filter((page) => page.ran > 0).length;
   const idle = pages.filter(({ report, planned }) => !report && planned.lacking.length === 0);
   const lines = [
     ...headings.flatMap(([result, heading]) =>

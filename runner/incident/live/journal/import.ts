@@ -33,6 +33,7 @@ export function importIncident(
     : JournalWriter.create(newJournalPath(start.file, home), home, {
         ...start,
         at: incident.startedAt,
+        alertName: incident.alert,
         alert: { labels: incident.labels, defaults: listDefaults(pages, incident) },
       });
   for (const entry of added) writer.write(entry);

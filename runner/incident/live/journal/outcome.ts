@@ -2,6 +2,7 @@
 
 import { count } from '../../../results/report/format-time.ts';
 import type { Journal } from '../../log/journal.ts';
+import { describeUnfinished } from '../../log/timeline.ts';
 import { listUndoneSteps, nameChangesInEffect, splitUndoRuns } from './changes.ts';
 import { readStepStatuses } from './step-history.ts';
 
@@ -50,6 +51,18 @@ function describeCompletion(journal: Journal): string {
   const parts = [
     ...(open.length > skipped ? [`${count(open.length - skipped, 'step')} did not pass`] : []),
     ...(skipped > 0 ? [`it skipped ${count(skipped, 'step')}`] : []),
+    ...describeRest(journal),
   ];
   return parts.length === 0 ? 'completed' : `reached the end, but ${parts.join(' and ')}`;
+}
+
+/** Names the steps that have passed for the runner, but whose work is not done. The counts have the others. */
+export function describeRest(journal: Journal): readonly string[] {
+  const close = journal.entries.findLast((entry) => entry.kind === 'close' && !entry.closedBy);
+  const statuses = [...readStepStatuses(journal).values()];
+  const isCounted = (id: string) =>
+    statuses.some(({ place, outcome }) => place.step === id && outcome !== 'pass');
+  const unfinished = (close?.kind === 'close' && close.unfinished) || [];
+  const rest = unfinished.filter(({ step, state }) => state !== 'skipped' && !isCounted(step));
+  return rest.length > 0 ? [describeUnfinished(rest)] : [];
 }

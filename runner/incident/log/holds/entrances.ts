@@ -1,4 +1,5 @@
 // Finds where the reader has entered a page below its top: by a link, by `--from`, or by a row of another page.
+import { allSteps } from '../../../model/outline.ts';
 import type { Step } from '../../../model/runbook.ts';
 import { classOf, isChange } from '../../../model/step-class.ts';
 import { leadOf } from '../../../plan/route.ts';
@@ -20,14 +21,19 @@ export interface StandIn extends Omit<Entrance, 'step'> {
   readonly next: Step;
 }
 
-/** Returns by id the steps that an entrance stands in for. Of several entrances, the latest counts. */
+/**
+ * Returns by id the steps that an entrance stands in for. Of several entrances, the latest counts. One below the goal says
+ * nothing about the way to it.
+ */
 export function indexStandIns(
   history: History,
   graph: PageGraph,
   goal: Step,
 ): ReadonlyMap<string, StandIn> {
   const standIns = new Map<string, StandIn>();
+  const ids = allSteps(graph.page).map(({ id }) => id);
   for (const { step, variables, at } of listEntrances(history, graph.page.file)) {
+    if (ids.indexOf(step.id) > ids.indexOf(goal.id)) continue;
     const path = graph.findPathFromTop(step);
     for (const [index, above] of path.slice(0, -1).entries()) {
       // For a fix, a link replaces the diagnosis, but not a change that must come first, such as a backup.
@@ -39,7 +45,10 @@ export function indexStandIns(
 }
 
 /** Any heading has an address, so outside a fix, a link counts only if it leads to a check. */
-function listEntrances({ library, visits, jumps }: History, file: string): readonly Entrance[] {
+export function listEntrances(
+  { library, visits, jumps }: History,
+  file: string,
+): readonly Entrance[] {
   const linked = jumps
     .filter((jump) => jump.file === file && jump.entry.against === undefined)
     .filter(({ entry }) => !entry.changesAnswer)

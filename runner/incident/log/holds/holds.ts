@@ -13,8 +13,9 @@ import { type Hold, Way } from './way.ts';
 
 /**
  * Returns what holds a step back, or the steps of a transcript, with the failures first. It is offered if nothing
- * does. A failure on the way holds every change. A destructive step also needs every step on its way to have passed, with
- * today's values and with an answer that leads there. The cursor stands at the step.
+ * does. A failure on the way holds every change, and so does a check with another value of one of its parameters. A
+ * destructive step also needs every step on its way to have passed, with today's values and with an answer that leads
+ * there. The cursor stands at the step.
  */
 export function listHolds(
   history: History,
@@ -33,7 +34,9 @@ export function listHolds(
     ...listTornDown(history, { file, step }),
     ...way.listFailures(),
   ];
-  const gaps = steps.some((each) => classOf(each) === 'destructive') ? way.listGaps() : [];
+  const gaps = steps.some((each) => classOf(each) === 'destructive')
+    ? [...listStopBefore(history, { file, step }), ...way.listGaps()]
+    : way.listOutdatedChecks();
   const others = gaps.filter((gap) => !failures.some((failure) => failure.step === gap.step));
   return [...failures, ...others].filter(
     (hold) => !isOverridden(history, { file, step }, cursor, hold),
@@ -85,6 +88,18 @@ function listFailuresOfCallers(
   return [...callers].flatMap(([caller, step]) =>
     listFailuresBefore(history, { file: caller, step }, cursor),
   );
+}
+
+/** Returns the last answer on another page, if it says to stop and has no link that could have led here. */
+function listStopBefore({ visits }: History, goal: PlacedStep): readonly Hold[] {
+  const at = visits.findLastIndex(
+    ({ entry, file }) => entry.kind === 'result' && file !== goal.file,
+  );
+  const visit = visits[at];
+  const row = visit?.step.decision?.rows[visit.row ?? -1];
+  if (visit === undefined || row?.action !== 'stop' || row.link || goal.step.isRollback) return [];
+  const { file, step } = visit;
+  return [{ file, step, elements: {}, reason: 'other-row', isStop: true, at }];
 }
 
 /** A run that stops early takes its Teardown. When it is resumed, the changes of its Setup are no longer there. */

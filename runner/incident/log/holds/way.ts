@@ -1,4 +1,5 @@
 // Follows the reader's answers from the top of a page to one step, and says which steps on that way are not cleared.
+import { isQuestion } from '../../../model/question.ts';
 import type { Step } from '../../../model/runbook.ts';
 import { classOf } from '../../../model/step-class.ts';
 import { namesNeededBy, namesSetBy } from '../../../model/step-variables.ts';
@@ -29,6 +30,8 @@ export interface Hold extends PlacedStep {
   readonly values?: Values;
   /** With `missing`, it is a step of Setup that had passed before Teardown ran. */
   readonly isTornDown?: true;
+  /** With `other-row`, its answer says to stop. */
+  readonly isStop?: true;
   /** This is the index of its last result among the visits, or -1. */
   readonly at: number;
 }
@@ -86,6 +89,19 @@ export class Way {
     });
   }
 
+  /** Returns the read-only steps that have passed with another value of a parameter that the goal uses too. */
+  listOutdatedChecks(): readonly Hold[] {
+    const parameters = (this.#graph.page.runbook?.parameters ?? [])
+      .map(({ name }) => name)
+      .filter((name) => namesNeededBy(this.#goal).includes(name));
+    return this.listGaps().filter(
+      ({ step, values = {} }) =>
+        classOf(step) === 'read-only' &&
+        !isQuestion(step) &&
+        parameters.some((name) => values[name] && namesNeededBy(step).includes(name)),
+    );
+  }
+
   /** Where an answer is missing or leads elsewhere, the way goes on along a shortest path. */
   #followAnswers(): readonly Leg[] {
     const graph = this.#graph;
@@ -122,9 +138,9 @@ export class Way {
     if (state === 'failed' || state === 'open') return { ...hold, reason: state };
     const values = this.#pickChangedValues(visit, standing.at);
     if (Object.keys(values).length > 0) return { ...hold, reason: 'other-values', values };
-    return this.#leadsElsewhere({ step, next }, visit)
-      ? { ...hold, reason: 'other-row' }
-      : undefined;
+    if (!this.#leadsElsewhere({ step, next }, visit)) return undefined;
+    const isStop = step.decision?.rows[visit.row ?? -1]?.action === 'stop';
+    return { ...hold, reason: 'other-row', ...(isStop && { isStop }) };
   }
 
   /** The turns of a loop that is over may have taken different rows, so there it is enough that a row goes on. */
@@ -159,9 +175,14 @@ export class Way {
     const changed = this.#listComparedNames(step)
       .filter((name) => needed.includes(name) || name in captured)
       .filter((name) => !assigned.includes(name))
-      .map((name) => [name, visit.variables[name] ?? ''] as const)
+      .map((name) => [name, this.#readOldValue(visit, name)] as const)
       .filter(([name, value]) => value !== (this.#cursor.variables[name] ?? ''));
     return Object.fromEntries(changed);
+  }
+
+  /** A row removes a value that it should have captured, but the step has still run with that value. */
+  #readOldValue({ variables, before }: LoggedVisit, name: string): string {
+    return variables[name] ?? (this.#cursor.variables[name] && before.variables[name]) ?? '';
   }
 
   /**

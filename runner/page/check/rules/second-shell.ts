@@ -1,5 +1,4 @@
-import type { Parameter } from '../../../model/parameter.ts';
-import { wantedInstead } from '../../../model/parameter-value.ts';
+import { allowsCommands } from '../../../model/parameter-value.ts';
 import { placeholdersOf } from '../../../model/placeholders.ts';
 import type { Runbook } from '../../../model/runbook.ts';
 import { isOfType } from '../../../model/value-type.ts';
@@ -48,16 +47,4 @@ function openValues({ runbook, sections }: Runbook): ReadonlyMap<string, 'parame
     if (isOfType(type, 'a;b')) open.set(capture, 'capture');
   }
   return open;
-}
-
-/** A pattern such as `.+` or `\S+` is no protection. */
-export function allowsCommands(parameter: Parameter): boolean {
-  const { example, pattern, default: usual } = parameter;
-  const lacksExample = example === '' && usual === undefined;
-  // Without a value that fits the pattern, it cannot be probed.
-  if (lacksExample && pattern !== undefined) return true;
-  const value = lacksExample ? 'plain-text' : example;
-  return [';id', '$(id)', '`id`', '|id', '&id', '\nid']
-    .flatMap((command) => [value + command, value + command + value])
-    .some((probe) => wantedInstead(parameter, probe) === undefined);
 }

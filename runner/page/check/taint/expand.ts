@@ -8,7 +8,7 @@ import type {
   Word,
   WordPart,
 } from 'unbash';
-import { isMarked, keepMarks } from './marks.ts';
+import { editMark, isMarked, keepMarks } from './marks.ts';
 import type { Shell } from './shell.ts';
 
 export interface Expansion {
@@ -104,10 +104,7 @@ function expandParameter(
       // `${A//[^a-z]/}` keeps only what the page allows.
       if (operator === '//' && /^\[[!^]/.test(pattern.text)) return `_${added}`;
       if (operator !== '//') return value + added;
-      return (
-        shell.marks.copy(value, (mark) => ({ value: mark.value.replaceAll(pattern.value, '') })) +
-        added
-      );
+      return shell.marks.copy(value, (mark) => editMark(mark, { removed: pattern.value })) + added;
     }
     default:
       return value;

@@ -18,6 +18,37 @@ export interface OutsideValue {
 export type Sink =
   'bare' | 'double' | 'single' | 'document' | 'arithmetic' | 'option' | 'program' | 'script';
 
+/** What happens to a value on its way: a shell reads it within these quotes, it is split into words, or loses a text. */
+export type Edit = Sink | 'split' | { readonly removed: string };
+
+/** A place at which a program reads a variable of a step, with all that decides whether a value is still data there. */
+export interface Exposure extends Pick<OutsideValue, 'isNested' | 'isCut'> {
+  readonly reader: string;
+  readonly sink: Sink | { readonly before: string; readonly interpolates: boolean };
+  readonly edits?: readonly Edit[] | undefined;
+}
+
+/** Says what makes a value code at one of these places, and for which program. */
+export function findExposedHazard(
+  exposures: readonly Exposure[],
+  outside: OutsideValue,
+): { readonly hazard: string; readonly reader: string } | undefined {
+  for (const { reader, sink, edits = [], ...state } of exposures) {
+    const value = edits.reduce(applyEdit, outside.value);
+    const hazard =
+      typeof sink === 'string'
+        ? findHazard({ ...outside, ...state, value }, sink)
+        : findHazardInSource(value, sink.before, sink.interpolates);
+    if (hazard !== undefined) return { hazard, reader };
+  }
+  return undefined;
+}
+
+export function applyEdit(value: string, edit: Edit): string {
+  if (edit === 'split') return value.replaceAll(/\s+/g, ',');
+  return typeof edit === 'string' ? removeQuotes(value, edit) : value.replaceAll(edit.removed, '');
+}
+
 /** Escapes and quotes that the value brings along, and that end within it. */
 const quoted = /\\[^\n]|'[^'\n]*'|"[^"\\$`\n]*"/g;
 /** Those that have nothing to protect. */
@@ -26,7 +57,7 @@ const commands = /[;&|<>()`'"\\\n]|\$(?!$)|(?<!\S)#/;
 const patterns = /\*|\?(?!\w+=)|\{(?=.{0,200}(?:,|\.\.))|(?<!\S)~/;
 
 /** What makes the value code there, for a message. Undefined: nothing. */
-export function findHazard(
+function findHazard(
   { value, origin, isNested, isCut }: OutsideValue,
   sink: Sink,
 ): string | undefined {
@@ -65,7 +96,7 @@ function findInBare(text: string, origin: OutsideValue['origin']): string | unde
 }
 
 /** In the source of another language, such as that of `python3 -c`. `before`: its line up to the value. */
-export function findHazardInSource(
+function findHazardInSource(
   value: string,
   before: string,
   interpolates: boolean,
@@ -77,7 +108,7 @@ export function findHazardInSource(
 }
 
 /** What a shell that has read the value hands on. */
-export function removeQuotes(value: string, sink: Sink): string {
+function removeQuotes(value: string, sink: Sink): string {
   if (sink === 'double') return value.replaceAll(/\\([$`"\\])|"/g, '$1');
   if (sink !== 'bare') return value;
   return value.replaceAll(quoted, (text) => text.slice(1, text.startsWith('\\') ? undefined : -1));

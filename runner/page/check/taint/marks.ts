@@ -1,11 +1,20 @@
 // A mark stands for an outside value in the text of words, so that it can be followed through any number of shells.
-import { findHazard, type OutsideValue, removeQuotes, type Sink } from './hazard.ts';
+import {
+  applyEdit,
+  type Edit,
+  type Exposure,
+  findExposedHazard,
+  type OutsideValue,
+  type Sink,
+} from './hazard.ts';
 
 interface Mark extends OutsideValue {
   /** For how many shells the page has quoted it, as with `printf %q`. */
   readonly quotings?: number;
   /** The program whose script contains it, until its quotes there are known. */
   readonly reader?: string | undefined;
+  /** These have made its value from the one that was given. */
+  readonly edits?: readonly Edit[];
 }
 
 export interface Injection {
@@ -32,6 +41,8 @@ export function keepMarks(text: string): string {
 export class Marks {
   /** The first one since this was last reset. */
   injection: Injection | undefined;
+  /** Each place at which a marked value was judged, whether or not it was code there. */
+  readonly exposures: Exposure[] = [];
   readonly #all: Mark[] = [];
 
   add(mark: Mark): string {
@@ -63,21 +74,17 @@ export class Marks {
 
   /** For any one word or line of the text. */
   split(text: string): string {
-    return this.copy(keepMarks(text), ({ value }) => ({
-      isCut: true,
-      value: value.replaceAll(/\s+/g, ','),
-    }));
+    return this.copy(keepMarks(text), (mark) => ({ isCut: true, ...editMark(mark, 'split') }));
   }
 
   /** Judges the marks in a piece of a script, whose quotes are now known. */
   settle(text: string, sink: Sink): string {
     for (const { id, reader, quotings = 0, ...mark } of this.list(text)) {
       if (reader === undefined) continue;
-      if (quotings === 0) this.report(mark.name, findHazard(mark, sink), reader);
-      const value = quotings === 0 ? removeQuotes(mark.value, sink) : mark.value;
+      if (quotings === 0) this.judge(mark, sink, reader);
       this.#all[id] = {
         ...mark,
-        value,
+        ...(quotings === 0 && editMark(mark, sink)),
         isNested: true,
         quotings: Math.max(quotings - Number(sink === 'bare'), 0),
       };
@@ -86,10 +93,18 @@ export class Marks {
   }
 
   check(text: string, sink: Sink, reader: string): void {
-    for (const mark of this.list(text)) this.report(mark.name, findHazard(mark, sink), reader);
+    for (const mark of this.list(text)) this.judge(mark, sink, reader);
   }
 
-  report(name: string, hazard: string | undefined, reader: string): void {
-    if (hazard !== undefined) this.injection ??= { name, hazard, reader };
+  judge(mark: Mark, sink: Exposure['sink'], reader: string): void {
+    const { name, isNested, isCut, edits } = mark;
+    const exposure = { reader, sink, ...(isNested && { isNested }), ...(isCut && { isCut }) };
+    this.exposures.push({ ...exposure, edits });
+    const found = findExposedHazard([exposure], mark);
+    if (found !== undefined) this.injection ??= { name, ...found };
   }
+}
+
+export function editMark({ value, edits = [] }: Mark, edit: Edit): Pick<Mark, 'value' | 'edits'> {
+  return { value: applyEdit(value, edit), edits: [...edits, edit] };
 }

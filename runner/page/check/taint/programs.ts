@@ -1,5 +1,4 @@
 // What builtins and common programs do with the text that they are given.
-import { findHazardInSource } from './hazard.ts';
 import { isMarked, keepMarks } from './marks.ts';
 import type { Shell } from './shell.ts';
 
@@ -94,9 +93,9 @@ export function checkOptions({ name, args }: Invocation, script: string, { marks
 /** Source code for an interpreter other than a shell. */
 export function checkSource(call: Invocation, { marks }: Shell): void {
   const source = findSource(call) ?? '';
-  for (const { name, value, at } of marks.list(source)) {
-    const before = source.slice(source.lastIndexOf('\n', at) + 1, at);
-    marks.report(name, findHazardInSource(value, before, /perl|ruby/.test(call.name)), call.name);
+  for (const mark of marks.list(source)) {
+    const before = source.slice(source.lastIndexOf('\n', mark.at) + 1, mark.at);
+    marks.judge(mark, { before, interpolates: /perl|ruby/.test(call.name) }, call.name);
   }
 }
 

@@ -1,8 +1,6 @@
 // Taint tracking for the steps of one run: finds a label or captured output that a step would run as code.
-import type { Parameter } from '../../../model/parameter.ts';
 import type { Step } from '../../../model/runbook.ts';
-import { allowsCommands } from '../rules/second-shell.ts';
-import type { OutsideValue } from './hazard.ts';
+import type { Exposure, OutsideValue } from './hazard.ts';
 import { type Injection, isOneMark, Marks } from './marks.ts';
 import { Shell } from './shell.ts';
 import { walkCode } from './walker.ts';
@@ -61,17 +59,13 @@ export class TaintTracker {
   }
 }
 
-/** For a parameter whose value comes from an alert, a link or an assistant. Undefined: the page spells it out. */
-export function classifyLabel(
-  parameter: Parameter,
-  value: string,
-): OutsideValue['origin'] | undefined {
-  if (value === parameter.default || parameter.choices !== undefined) return undefined;
-  // A pattern such as `.+` says nothing about the value.
-  if (parameter.pattern !== undefined && !allowsCommands(parameter)) return 'declared';
-  return parameter.pattern === undefined && /^(?:any|string|word|secret)$/.test(parameter.type)
-    ? 'label'
-    : 'output';
+/** Returns the places at which the code hands this variable to a program that could read it as code, each once. */
+export function listExposures(code: string, name: string): readonly Exposure[] {
+  const marks = new Marks();
+  const shell = new Shell(marks);
+  shell.set(name, marks.add({ name, value: '_', origin: 'label' }));
+  walkCode(code, shell);
+  return [...new Map(marks.exposures.map((each) => [JSON.stringify(each), each])).values()];
 }
 
 export function describeInjection({ name, hazard, reader }: Injection, step: Step) {
