@@ -373,7 +373,9 @@ test('a run that only reads takes no lock and posts nothing', async () => {
   const { runbook, folder } = await livePage(check('look', 'fine'), '', {
     'runbook.config.mjs': config({ chat: { webhook: chat.url } }),
   });
-  expect((await runbook('run a.md --target here')).exitCode).toBe(0);
+  // An account that has handed runs over also looks beside the locks, to delete its old copies.
+  const env = { XDG_STATE_HOME: join(folder, 'state') };
+  expect((await runbook('run a.md --target here', env)).exitCode).toBe(0);
   expect([chat.texts, readdirSync(join(folder, '.runbook')).includes('locks')]).toEqual([
     [],
     false,

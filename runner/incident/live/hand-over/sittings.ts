@@ -25,8 +25,13 @@ export function listMissed(
   const known = entries.flatMap((entry) =>
     entry.kind === 'resume' ? [entry.at, ...(entry.despite ?? [])] : [],
   );
+  // A file that was copied during a sitting has its beginning, but not its end.
+  const last = entries.findLast(({ kind }) => kind === 'resume' || kind === 'close');
+  const openAt = last?.kind === 'resume' ? last.at : undefined;
+  const isKnown = (mark: OwnedMark) =>
+    known.includes(mark.at) && !(mark.kind === 'sitting' && mark.isOver && mark.at === openAt);
   const missed = marks.flatMap((mark): Missed | [] => {
-    if (!('run' in mark) || mark.run !== run || known.includes(mark.at)) return [];
+    if (mark.run !== run || isKnown(mark)) return [];
     const { at } = mark;
     const [who, when] = [quoteCode(mark.who), at.replace(/\.\d+/, '')];
     if (mark.kind === 'sitting') {

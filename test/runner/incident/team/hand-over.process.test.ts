@@ -63,8 +63,11 @@ test('a copy that was sent as a file learns that somebody has gone on', async ()
   const resume = [...guide, '--resume', '--journal', 'sent.jsonl'];
   await team.use('bob', command, 'q');
   expect(await team.use('carol', resume, '')).toMatch(/out of date.*`bob`.*Nothing was run/s);
-  await team.use('bob', command, 'y');
-  expect(await team.use('carol', resume)).toMatch(/`bob` .* has finished it/);
+  const bob = await team.start('bob', command);
+  copyFileSync(join(team.folders.bob, journalPath(team.folders.bob)), join(carol, 'open.jsonl'));
+  await bob.type('y');
+  for (const file of ['sent.jsonl', 'open.jsonl'])
+    expect(await team.use('carol', resume.with(-1, file))).toMatch(/`bob` .* has finished it/);
   expect(team.effects()).toEqual(['pause db-2', 'promote db-2']);
 });
 
