@@ -62,7 +62,12 @@ export function sidebar(root: string) {
     { label: 'Try an incident', link: '/try-an-incident/' },
     ...take('follow-a-runbook how-engram-works what-cannot-be-undone'),
     folded('More about Engram', take('secure-a-cluster change-a-host load-tests test-cluster')),
-    folded('More tools', take('step-through hand-over learn-from-an-incident read-the-evidence diagnose-alerts assistants')),
+    folded(
+      'More tools',
+      take(
+        'step-through hand-over learn-from-an-incident read-the-evidence diagnose-alerts assistants',
+      ),
+    ),
   ];
   const writers = [
     ...take('write-a-runbook your-own-system'),
