@@ -1,7 +1,6 @@
 // Judges what has failed inside a step, apart from its last command.
 import type { FailedCommand, Observation } from '../model/observation.ts';
 import type { Step } from '../model/runbook.ts';
-import { isChange } from '../model/step-class.ts';
 import { decode, quoteValue } from './printable.ts';
 
 const warningsMax = 5;
@@ -19,14 +18,6 @@ export function hasEndedEarly({ ending, failed = [] }: Observation): boolean {
 export function describeFailedLine(step: Step, observation: Observation): string {
   const failed = listFailed(observation).find(({ kind }) => kind === 'early' || kind === 'other');
   return failed === undefined || !step.code.trim().includes('\n') ? '' : placeIn(step, failed.line);
-}
-
-/** Returns a sentence for a change that may have stopped at the no of a known question, such as `grep`. Otherwise it is empty. */
-export function adviseOnNo(step: Step, { ending, stderr }: Observation): string {
-  const code = 'exitCode' in ending ? ending.exitCode : null;
-  const mayBeNo = code !== null && step.shell?.answeringCodes?.includes(code) === true;
-  if (!mayBeNo || !isChange(step) || step.mergesStderr || stderr.length > 0) return '';
-  return `. If it is a no that is fine here, ask with \`if\`, or write \`{ COMMAND || [ $? = ${code} ]; }\``;
 }
 
 /** Describes the failure of a job that was started with `&`. */

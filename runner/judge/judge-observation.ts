@@ -12,7 +12,6 @@ import { collectCaptures } from './captures.ts';
 import { chooseRow } from './choose-row.ts';
 import { findNoAnswer, findPastedComplaint, findPastedSqlError } from './command-failure.ts';
 import {
-  adviseOnNo,
   describeFailedLine,
   describeJobFailure,
   hasEndedEarly,
@@ -168,7 +167,6 @@ function match(
       place: describeFailedLine(step, observation),
       isEarly: expectation.code !== 0 && hasEndedEarly(observation),
       job: describeJobFailure(observation),
-      advice: expectation.code === 0 ? adviseOnNo(step, observation) : '',
     });
     return mismatch ? { mismatches: [mismatch] } : matches;
   }

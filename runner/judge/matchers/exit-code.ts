@@ -14,8 +14,6 @@ interface InnerFailure {
   readonly isEarly: boolean;
   /** The message about a job that has failed. */
   readonly job: string | undefined;
-  /** What follows the message about an unexpected code. It may be empty. */
-  readonly advice: string;
 }
 
 /**
@@ -25,7 +23,7 @@ interface InnerFailure {
 export function matchExitCode(
   expectation: ExitCodeExpectation,
   ending: Ended,
-  { place, isEarly, job, advice }: InnerFailure,
+  { place, isEarly, job }: InnerFailure,
 ): Mismatch | undefined {
   const signal = ending.kind === 'shell-exited' ? ending.signal : null;
   const code = signal === null ? ending.exitCode : codeOfSignal(signal);
@@ -46,7 +44,7 @@ export function matchExitCode(
       signal === null
         ? `exit code \`${code}\`${meaning(code)}${place}`
         : `end of the shell by signal \`${signal}\` (exit code \`${code}\`)`;
-    return mismatch(`Unexpected ${what}, expected ${wanted(expectation, code)}${advice}`);
+    return mismatch(`Unexpected ${what}, expected ${wanted(expectation, code)}`);
   }
   return undefined;
 }

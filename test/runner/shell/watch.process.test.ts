@@ -273,13 +273,6 @@ test.for([
   expect(await runStep('mutating', code)).toMatchObject({ outcome: 'fail', out });
 });
 
-test('a change that stops at a no says how to accept it, unless there was an error', async () => {
-  const explain = async (code) => (await runStep('mutating', code)).reason;
-  expect(await explain('echo a | grep x | xargs -r touch')).toContain('{ COMMAND || [ $? = 1 ]; }');
-  expect(await explain('[ -f lock ] && rm lock')).toContain('`if`');
-  expect(await explain('rm missing; grep x /dev/null')).not.toContain('COMMAND');
-});
-
 test('a trap cleans up completely after a stop', async () => {
   const code =
     '( clean() { echo one; false; echo two; }; trap clean EXIT; ls missing; echo LATER )';

@@ -62,7 +62,8 @@ describe('a whole guided run', () => {
     screen.answer('wipe-disk');
     await screen.waitFor(prompt);
     expect(steady(screen.visible())).toMatchInlineSnapshot(`
-      "This step is destructive. To run it, type \`wipe-disk\`.
+      "
+      This step is destructive. To run it, type \`wipe-disk\`.
       wipe-disk run · s skip · v variable · o output · ! command · a note ·
       q quit › wipe-disc
       Unexpected answer \`wipe-disc\`, expected \`wipe-disk\`, \`s\`, \`v\`, \`o\`, \`!\`, \`a\` or
@@ -72,8 +73,7 @@ describe('a whole guided run', () => {
       ✗ failed  0 ms
         disk.md:43
 
-        Unexpected exit code \`1\`, expected \`0\`. If it is a no that is fine here, ask w
-      ith \`if\`, or write \`{ COMMAND || [ $? = 1 ]; }\`
+        Unexpected exit code \`1\`, expected \`0\`
 
       Failure mode: the new disk is not mounted. Mount it, see that \`mounted\` is
       there, and try again.
@@ -94,7 +94,8 @@ describe('a whole guided run', () => {
     screen.answer('');
     expect(await screen.exit()).toBe(1);
     expect(steady(screen.visible())).toMatchInlineSnapshot(`
-      "]; }\` (reason given: mounted by hand | later).
+      "! Above this step, \`wipe-disk\` failed: Unexpected exit code \`1\`, expected \`0\`
+      (reason given: mounted by hand | later).
 
       Enter run · s skip · v variable · o output · ! command · a note ·
       q quit ›
@@ -106,8 +107,7 @@ describe('a whole guided run', () => {
       • The disk is below 80 %.
 
       End of the page: of 4 steps, 3 passed, 1 failed.
-      • wipe-disk: Unexpected exit code \`1\`, expected \`0\`. If it is a no that is fine
-      here, ask with \`if\`, or write \`{ COMMAND || [ $? = 1 ]; }\`
+      • wipe-disk: Unexpected exit code \`1\`, expected \`0\`
 
       2 changes are in effect:
       • \`wipe-disk\` (begun, but did not succeed) has no \`undo\` block
@@ -125,7 +125,7 @@ describe('a whole guided run', () => {
       'run stop-node',
       'stop-node pass',
       'run wipe-disk',
-      'wipe-disk fail: Unexpected exit code `1`, expected `0`. If it is a no that is fine here, ask with `if`, or write `{ COMMAND || [ $? = 1 ]; }`',
+      'wipe-disk fail: Unexpected exit code `1`, expected `0`',
       'skip wipe-disk: mounted by hand | later',
       'run verify',
       'verify pass',
