@@ -22,7 +22,7 @@ describe('a target', () => {
     await screen.waitFor(prompt);
     screen.answer('wipe-disk');
     await screen.waitFor(
-      'Unexpected answer `wipe-disk`, expected `s`, `v`, `a` or `q`; nothing was run.',
+      'Unexpected answer `wipe-disk`, expected `s`, `v`, `!`, `a` or `q`; nothing was run.',
     );
     await screen.waitFor(prompt);
     screen.answer('q');
