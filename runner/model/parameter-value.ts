@@ -51,15 +51,3 @@ const nouns: Readonly<Record<ValueType, string>> = {
   bytes: 'a number of bytes such as `512Mi`',
   percent: 'a percentage such as `55%`',
 };
-
-/** A pattern such as `.+` or `\S+` is no protection. */
-export function allowsCommands(parameter: Parameter): boolean {
-  const { example, pattern, default: usual } = parameter;
-  const lacksExample = example === '' && usual === undefined;
-  // Without a value that fits the pattern, it cannot be probed.
-  if (lacksExample && pattern !== undefined) return true;
-  const value = lacksExample ? 'plain-text' : example;
-  return [';id', '$(id)', '`id`', '|id', '&id', '\nid']
-    .flatMap((command) => [value + command, value + command + value])
-    .some((probe) => wantedInstead(parameter, probe) === undefined);
-}

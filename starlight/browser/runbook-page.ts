@@ -73,7 +73,6 @@ export function loadIncident(page: RunbookPage): void {
       const [script, response] = await Promise.all([
         import('./incident/start.ts'),
         fetch(url, { cache: 'no-cache' }),
-        loadStyles(page.root.querySelector('[data-styles]')?.getAttribute('data-styles') ?? ''),
       ]);
       await script.startIncident([page], await response.json(), false);
     } catch (error) {
@@ -85,12 +84,6 @@ export function loadIncident(page: RunbookPage): void {
   };
   if (document.readyState === 'complete') void load();
   else addEventListener('load', () => setTimeout(load));
-}
-
-function loadStyles(href: string): Promise<unknown> {
-  return new Promise((onload, onerror) =>
-    document.head.append(element('link', { rel: 'stylesheet', href, onload, onerror })),
-  );
 }
 
 function readNeeds({ dataset }: HTMLElement): readonly Need[] {

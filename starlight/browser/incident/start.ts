@@ -2,7 +2,7 @@
 import { incidentFragment, listAwaited, SiteLibrary } from '../../../runner/incident/log/index.ts';
 import { fillInAlert } from '../alert.ts';
 import { startDashboardLinks } from '../dashboard-links.ts';
-import { all } from '../dom.ts';
+import { all, element } from '../dom.ts';
 import { startInlineCommands } from '../inline-commands.ts';
 import { showOldChecks } from '../old-checks.ts';
 import type { RunbookPage, StepValues, ValueSource } from '../page.ts';
@@ -35,6 +35,8 @@ export async function startIncident(
 ): Promise<void> {
   const [first] = pages;
   if (first === undefined) return;
+  // The file with all runbooks has its styles already.
+  if (!isLazy) await loadStyles(first);
   // The first command does not need these, so the first script leaves them to this one.
   keepReadingPlace(() => {
     for (const page of pages) {
@@ -64,6 +66,13 @@ export async function startIncident(
     'hashchange',
     () => location.hash.startsWith(incidentFragment) && location.reload(),
   );
+}
+
+function loadStyles({ root }: RunbookPage): Promise<unknown> {
+  const href = root.querySelector('[data-styles]')?.getAttribute('data-styles') ?? '';
+  return new Promise((onload, onerror) => {
+    document.head.append(element('link', { rel: 'stylesheet', href, onload, onerror }));
+  });
 }
 
 function followOnceInView(session: Session, page: RunbookPage): void {

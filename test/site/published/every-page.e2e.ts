@@ -152,7 +152,7 @@ async function openLight(page: Page, path: string, own: string): Promise<void> {
 
 /** The search box comes when the browser is idle, and the incident after the load event: incident.e2e.ts weighs that. */
 function isLate(response: Response): boolean {
-  return /\/(?:_astro\/(?:ui-core|start)\.|pagefind\/|_runbooks\/)/.test(response.url());
+  return /\/(?:_astro\/(?:ui-core|start|following)\.|pagefind\/|_runbooks\/)/.test(response.url());
 }
 
 async function weigh(responses: readonly Response[]): Promise<typeof limits> {

@@ -11,7 +11,7 @@ test('the first screen of a procedure says how it was tested, and its first comm
   await page.goto(upgrade);
   const line = page.locator('.test-line');
   await expect(line).toContainText(
-    /on \d+ \w+ \d{4} against a stand-in for Engram.*High risk.*min/s,
+    /on \d+ \w+ \d{4} with release [\d.]+, against a stand-in for Engram.*High risk.*min/s,
   );
   await expect(line).toBeInViewport();
   const command = await page.locator('.is-command').first().boundingBox();
@@ -26,8 +26,8 @@ test('the list of steps and the bar follow the reader', async ({ page }) => {
   await operator.paste('Plan: upgrade from 0.1.0 to 0.2.0');
   await expect(operator.bar).toContainText('Step 2 of 4');
   const steps = page.getByRole('list', { name: 'Steps' });
-  await expect(steps.getByTitle('Done')).toHaveText(['Plan']);
-  await expect(steps.getByTitle('You are here')).toHaveText(['Run']);
+  await expect(steps.locator('[data-state="passed"]')).toHaveText([/^Plan\s*done$/]);
+  await expect(steps.locator('[aria-current]')).toHaveText(['Run']);
 });
 
 test('on a phone, no word of a command is broken unless it is longer than the line', async ({

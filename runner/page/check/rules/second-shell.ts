@@ -1,8 +1,8 @@
-import { allowsCommands } from '../../../model/parameter-value.ts';
 import { placeholdersOf } from '../../../model/placeholders.ts';
 import type { Runbook } from '../../../model/runbook.ts';
 import { isOfType } from '../../../model/value-type.ts';
 import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
+import { allowsCommands } from '../taint/origin.ts';
 
 /** Quotes protect a value from the page's shell only. `ssh HOST ls "$DIR"` gives the next shell the bare text. */
 export function* secondShell({ runbook, traces, lines }: CheckedPage): Iterable<Violation> {

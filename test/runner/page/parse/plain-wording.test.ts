@@ -1,7 +1,7 @@
 // What a writer naturally writes is accepted where its meaning is plain, and refused where a run could take it wrongly.
 import { expect, test } from 'vitest';
 import { allSteps } from '../../../../runner/model/outline.ts';
-import { allowsCommands } from '../../../../runner/model/parameter-value.ts';
+import { allowsCommands } from '../../../../runner/page/check/taint/origin.ts';
 import { codesOf, pageOf, parsePage } from '../check/pages.ts';
 
 const look = ['bash risk=read-only', 'shopctl state'];
