@@ -81,7 +81,6 @@ export async function runInShell(
   const executed = await executeStep(inShell, {
     session,
     judge,
-    next: phase.steps[phase.steps.indexOf(step) + 1],
     onBackground: (job) => jobs.add(job, phase, session),
     runbookLimit: options.runbookLimit,
     signal: options.signal,

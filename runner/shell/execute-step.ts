@@ -12,7 +12,7 @@ import type { Attempt } from './session.ts';
 import { emptyObservation } from './shell-session.ts';
 import { findSyntaxProblem } from './shell-syntax.ts';
 import { withMissingStarts } from './started-programs.ts';
-import { prepareShellText, shellTextOf } from './step-code.ts';
+import { shellTextOf } from './step-code.ts';
 import type { StepContext, StepExecution } from './step-execution.ts';
 import { withoutChecks } from './watch/clean-output.ts';
 
@@ -34,7 +34,6 @@ export async function executeStep(step: Step, context: StepContext): Promise<Ste
   if (step.background !== undefined) return executeBackground(step, context, context.onBackground);
   const isRepeated = step.eventually !== undefined || step.stays !== undefined;
   const repetition = new Repetition(step, startedAt, context.runbookLimit?.endsAt);
-  setImmediate(prepareShellText, context.next);
   for (;;) {
     const attemptAt = performance.now();
     const mode = isRepeated ? (attempts.length === 0 ? 'repeatable' : 'again') : 'once';

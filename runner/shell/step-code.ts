@@ -7,21 +7,13 @@ import { feedSqlStep } from './sql-session.ts';
 import { runWatched } from './watch/checks.ts';
 import { insertChecks } from './watch/insert-checks.ts';
 
-const watchedTexts = new WeakMap<Step, string>();
-
-/** Puts the checks into a step while the shell is still busy with the one before it. */
-export function prepareShellText(step: Step | undefined): void {
-  if (step?.language === 'shell') watchedTexts.getOrInsertComputed(step, watchedTextOf);
-}
-
 /**
  * Bash code that executes the step in a shell that has the functions of `defineChecks`. With `awaitsVerdict`, an SQL change
  * stops before its `COMMIT`, which only a session can answer.
  */
 export function shellTextOf(step: Step, { awaitsVerdict = false } = {}): string {
   if (step.language === 'text') throw new Error('Cannot execute a step by hand');
-  if (step.language !== 'shell') return clientTextOf(step, awaitsVerdict);
-  return watchedTexts.getOrInsertComputed(step, watchedTextOf);
+  return step.language === 'shell' ? watchedTextOf(step) : clientTextOf(step, awaitsVerdict);
 }
 
 /**

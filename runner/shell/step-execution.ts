@@ -11,8 +11,6 @@ import type { Session } from './session.ts';
 export interface StepContext {
   readonly session: Session;
   readonly judge: (step: Step, observation: Observation) => Verdict | Promise<Verdict>;
-  /** The step that will probably follow. */
-  readonly next?: Step | undefined;
   readonly runbookLimit?: RunbookLimit | undefined;
   readonly signal?: AbortSignal | undefined;
   /** Called when a background step has been started. It runs until the session is closed. */
