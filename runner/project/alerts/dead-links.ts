@@ -67,7 +67,7 @@ export function findDeadLinks(
     const links = linksByHost.get(url.origin) ?? new AlertLinks(url.origin + base, pages, names);
     linksByHost.set(url.origin, links);
     const dead = [...links.check(located)].filter(
-      (found) => isDeadLink(found) && !isSilenced(found, lines),
+      (found) => isFaultOfLink(found) && !isSilenced(found, lines),
     );
     return toDiagnostics(dead, file, severities).map((each) =>
       isOwn ? each : asForeignLink(each),
@@ -95,8 +95,8 @@ function hasPage({ rule }: LocatedRule, pages: readonly SitePage[]): boolean {
   return pages.some(({ runbook }) => runbook.runbook?.alerts.includes(rule.name));
 }
 
-function isDeadLink({ code }: Violation): boolean {
-  return code === 'check/alert-link' || code === 'check/alert-without-page';
+function isFaultOfLink({ code }: Violation): boolean {
+  return ['check/alert-link', 'check/alert-query', 'check/alert-without-page'].includes(code);
 }
 
 /** No link leads to the site yet, so this one may be meant for another site, such as a wiki. */

@@ -32,7 +32,7 @@ async function check(links: Record<string, string | undefined>, text = declared,
 
 test.for([
   `${route}/disk-full`,
-  `${host}/disk/?node={{ $labels.node | urlquery }}#fix`,
+  `${host}/disk/#fix`,
   `${host}/handbook/operations/runbooks/disk-full`,
   undefined,
 ])('the link %s is accepted', async (link) => {
@@ -47,6 +47,16 @@ test.for([`${route}/disk-ful`, `${host}/disks/`, `${host}/disk/#fixes`, `${host}
     ]);
   },
 );
+
+test('a key of the query is a warning unless it fills a parameter', async () => {
+  const node = 'parameters: { NODE: { description: A node., example: a, label: node } }';
+  const text = page('', `alerts: [DiskFull], ${node}`);
+  const linkWith = (key) => ({ DiskFull: `${host}/disk/?${key}={{ $labels.node | urlquery }}#fix` });
+  expect(await check(linkWith('node'), text)).toEqual([]);
+  expect(await check(linkWith('nodes'), text)).toMatchObject([
+    { code: 'check/alert-query', severity: 'warning' },
+  ]);
+});
 
 test('a new slug makes the link to the old address an error', async () => {
   const links = { DiskSlow: `${host}/disk/` };
