@@ -11,7 +11,7 @@ import type { Target } from '../../client/targets.ts';
 import { connect } from '../../connect/connect.ts';
 import { acceptNotices, readAcceptances } from './accepted.ts';
 import { collect, type Memory } from './collect/collect.ts';
-import { addDisks, readIdleDisk } from './collect/disks.ts';
+import { addDisks } from './collect/disks.ts';
 import { describeFirstSample, listOpeningLines, type Opening } from './evidence/opening.ts';
 import { examineCluster, needsSample, type Request, type Source } from './examine.ts';
 import type { Facts, NodeFacts } from './facts.ts';
@@ -60,7 +60,6 @@ export async function doctor(options: DoctorOptions): Promise<number> {
     environment,
     expectedCluster,
     prometheus: findPrometheus(options.prometheus, connection),
-    readIdleDisk: (host: string) => readIdleDisk(connection, host),
   };
   const memory: Memory = new Map();
   const given = { expectedCluster, named: targets.map(({ url }) => url), during: options.during };

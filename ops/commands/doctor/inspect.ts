@@ -58,7 +58,7 @@ export async function inspectCluster(
       })),
     ),
     inspectPods(connection),
-    basics.then(() => readIdleDisks(facts, connection, memory)),
+    basics.then(() => readIdleDisks(facts, connection)),
     nameUnexpectedHosts(facts),
   ]);
   return {

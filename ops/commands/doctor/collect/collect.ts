@@ -4,7 +4,6 @@ import { randomBytes } from 'node:crypto';
 import type { Examination } from '../../../../host/index.ts';
 import { waitUntil } from '../../../cli/wait.ts';
 import { AbsenceWatch } from '../../../client/absence.ts';
-import type { Disk } from '../../../client/disks.ts';
 import { parseMark } from '../../../client/maintenance/mark.ts';
 import type { Target } from '../../../client/targets.ts';
 import type { ClusterFacts, MonitoringFacts } from '../cluster-facts.ts';
@@ -36,8 +35,6 @@ export type CollectOptions = {
   readonly memory: Memory;
   /** Whether the facts leave room for a cause that only a sample of the load shows. */
   readonly needsSample: (facts: Facts) => boolean;
-  /** Reads the disk on a host for the table of nodes. */
-  readonly readIdleDisk: (host: string) => Promise<Disk>;
   /** Set if only the first finding will be shown. `node` is the word after `--node`. */
   readonly firstOnly?: { readonly node: string | undefined } | undefined;
 };
@@ -48,8 +45,6 @@ export type Memory = Map<
   {
     readonly reading: Reading;
     readonly host: EarlierAnswers | undefined;
-    /** Only the first look reads the disk of a stopped node, which may still be going on. */
-    readonly disk: Promise<Disk> | undefined;
     /** Only the first look examines the host as a whole, which may still be going on. */
     readonly whole: { readonly examination: Examination; readonly lookedMs: number } | undefined;
   }
@@ -78,14 +73,13 @@ async function visitNodes(wanted: CollectOptions, absence: AbsenceWatch | undefi
   const visits = await meetNodes(wanted, absence);
   const skipped = visits.filter(({ isSettled, isSuspect }) => isSuspect && !isSettled);
   const spared = chooseSpared(visits, wanted);
-  const disks = beginReadingDisks(visits, wanted);
   let { facts, examined } = await askHosts(visits, spared, wanted, monitoring);
   const hasMisjudged = skipped.some(({ api, host }) => api?.health || host);
   if (!hasMisjudged && wanted.needsSample(facts)) {
     if (spared.length > 0) ({ facts, examined } = await askHosts(visits, [], wanted, monitoring));
     facts = await addSyncTimes(facts, examined);
   }
-  remember(memory, facts.nodes, examined, disks);
+  remember(memory, facts.nodes, examined);
   return { facts, hasMisjudged };
 }
 
@@ -132,18 +126,6 @@ function chooseSpared(
   return visits
     .filter(({ api }) => api?.health?.initialized && api.partition?.majority)
     .filter((visit) => named === undefined || !visit.isCalled(named));
-}
-
-/** The table of nodes will need the disks of the stopped ones, so they are read while the hosts answer the other questions. */
-function beginReadingDisks(
-  visits: readonly NodeVisit[],
-  { order, readIdleDisk }: CollectOptions,
-): ReadonlyMap<NodeVisit, Promise<Disk>> {
-  const stopped = visits.filter(
-    ({ host }) => host?.service.state === 'stopped' && host.installation?.settings,
-  );
-  if (order.reason !== 'first') return new Map();
-  return new Map(stopped.map((visit) => [visit, readIdleDisk(visit.login.host)]));
 }
 
 /** Asks the questions that follow from the visits, and puts the facts together. */
@@ -206,7 +188,6 @@ function remember(
   memory: Memory,
   nodes: readonly NodeFacts[],
   examined: readonly Examined[],
-  disks: ReadonlyMap<NodeVisit, Promise<Disk>>,
 ): void {
   for (const { whole } of memory.values()) whole?.examination.stop();
   memory.clear();
@@ -214,9 +195,8 @@ function remember(
     const node = nodes.find(({ url }) => url === facts.url)?.id;
     const examination = visit.login.depth === 'whole' ? visit.host?.examination : undefined;
     const whole = examination && { examination, lookedMs: performance.now() };
-    const disk = disks.get(visit);
     if (node === undefined) examination?.stop();
-    else memory.set(facts.url, { reading, host: answers && { ...answers, node }, disk, whole });
+    else memory.set(facts.url, { reading, host: answers && { ...answers, node }, whole });
   }
 }
 

@@ -4,7 +4,6 @@ import { type Disk, readDisk } from '../../../client/disks.ts';
 import type { Facts, NodeFacts } from '../facts.ts';
 import { findLogDamage } from '../findings/data.ts';
 import { groupByHistory } from '../findings/disks.ts';
-import type { Memory } from './collect.ts';
 
 /** The first screen does not wait longer for a large disk. */
 const readingMs = 15_000;
@@ -29,20 +28,13 @@ export async function addDisks(facts: Facts, connection: Connection): Promise<Fa
 export async function readIdleDisks(
   { nodes }: Facts,
   connection: Connection,
-  memory: Memory,
 ): Promise<Readonly<Record<string, Disk>>> {
-  const read = (node: NodeFacts) =>
-    memory.get(node.url)?.disk ?? readIdleDisk(connection, nameHost(node));
   const entries = nodes
     .filter(({ api, disk }) => api.health === null && disk === undefined)
     .filter(({ host }) => host?.data?.node && host.service.state !== 'running')
     .filter(({ host }) => host?.program?.failure === null)
-    .map(async (node) => [node.id, await read(node)] as const);
+    .map(async (node) => [node.id, await readDisk(connection, nameHost(node), tableMs)] as const);
   return Object.fromEntries(await Promise.all(entries));
-}
-
-export function readIdleDisk(connection: Connection, host: string): Promise<Disk> {
-  return readDisk(connection, host, tableMs);
 }
 
 function nameHost({ id, pod, login }: NodeFacts): string {
