@@ -43,7 +43,7 @@ function findWord(word: string): RegExp {
   return new RegExp(`(?<![\\w-])${RegExp.escape(word)}(?![\\w-])`, 'g');
 }
 
-function replaceWord(output: string, word: string, other: string): string {
+export function replaceWord(output: string, word: string, other: string): string {
   return output.replaceAll(findWord(word), other);
 }
 

@@ -22,6 +22,8 @@ test('no duration is measured by the clock on the wall', () => {
     'results/record/order.ts',
     'incident/log/from-report.ts',
     'incident/log/timeline.ts',
+    // It prints the time stamps of a journal.
+    'incident/live/recap.ts',
     // It checks that a typed date exists.
     'incident/log/moment.ts',
     // The age of a lock is that of its file.
