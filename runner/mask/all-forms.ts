@@ -5,7 +5,7 @@ import { isNoValue } from './names.ts';
 import { compileForm, locateGroups, type Span } from './spans.ts';
 import { findVendorTokens } from './vendor-tokens.ts';
 
-/** What certain servers print or read. In each of these, the group that matches is the secret. */
+/** What certain servers and programs print or read. In each of these, the group that matches is the secret. */
 const serverForms = [
   // `1) "requirepass"` above `2) "hunter2"`, as Redis answers `CONFIG GET`. Into a pipe, it prints only the words.
   /\) "(?:requirepass|masterauth)"\r?\n *\d+\) "(.+)"|^(?:requirepass|masterauth)\r?\n(\S+)$/m,
@@ -27,6 +27,8 @@ const serverForms = [
   /^PASSWORD \S+ = (\S+)$|\bpassword\b.{0,200}\r?\nNew value: (\S+)$/im,
   // `md53f9a…` and `*6BB4…`, the older verifiers of PostgreSQL and MySQL
   /\bmd5([\da-f]{32})\b|(?<![\w*])\*([\dA-F]{40})\b/,
+  // `runbook guide production.3f9c…` and `runbook approve production.3f9c…`, whose keys open a journal and a request
+  /\b(?:guide|approve)(?:\s+--[\w-]+(?:[ =]\S{1,200})?){0,4}\s+['"]?[A-Za-z][\w.-]{0,100}\.([\da-f]{16}|[\da-f]{32})(?![\w-]|\.\w)/,
 ].map(compileForm);
 
 /** Returns the places of all secrets that are recognized without knowing them. They may overlap. */

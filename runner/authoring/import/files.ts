@@ -4,7 +4,11 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { globSync } from 'glob';
 import { UserError } from '../../errors.ts';
 import { openJournal } from '../../incident/live/journal/file.ts';
+import { maskAgain } from '../../incident/live/journal/late-secrets.ts';
 import { createJournalMasker } from '../../incident/live/journal/masker.ts';
+import { listTypedCommands } from '../../incident/live/journal/typed-commands.ts';
+import { upgradeJournal } from '../../incident/live/journal/upgrade.ts';
+import { DamagedJournal, parseJournal, splitJournal } from '../../incident/log/journal.ts';
 import type { AlertRule } from '../../project/alerts/rule-file.ts';
 import { imageFile } from '../../project/site/images.ts';
 import type { Io } from '../../system/io.ts';
@@ -21,19 +25,54 @@ export interface Imported extends Conversion {
   readonly name: string;
   /** What is written in the place of a file that is no page. */
   readonly bytes?: Buffer;
+  /** It is made of a journal. */
+  readonly isDraft?: true;
+}
+
+/** It goes by the first line, because a journal may have any name, and may be damaged further down. */
+export function isJournal(file: string, cwd: string): boolean {
+  const [first = ''] = read(file, cwd)
+    .subarray(0, 1024 ** 2)
+    .toString()
+    .split('\n', 1);
+  try {
+    parseJournal(upgradeJournal(splitJournal(`${first}\n`)));
+    return true;
+  } catch (error) {
+    if (error instanceof DamagedJournal) return false;
+    throw error;
+  }
+}
+
+/** Only its owner may read a journal, so none is copied. Returns the drafts, and the journals that have nothing for one. */
+export function importJournals(folder: string, io: Io) {
+  const journals = listFiles(folder, io.cwd).filter((name) =>
+    isJournal(join(folder, name), io.cwd),
+  );
+  const typed = journals.filter(
+    (name) => listTypedCommands(openJournal(join(folder, name), io.cwd)).length > 0,
+  );
+  return {
+    drafts: typed.map((name): Imported => {
+      const draft = importJournal(join(folder, name), io);
+      return { ...draft, name: join(dirname(name), draft.name) };
+    }),
+    leftOut: journals.filter((name) => !typed.includes(name)).map((name) => join(folder, name)),
+  };
 }
 
 /** The name of the draft begins with `_`, so sites that do not know `draft: true` leave it out too. */
 export function importJournal(file: string, { cwd, env }: Io): Imported {
   const journal = openJournal(file, cwd);
-  const draft = fromJournal(journal);
+  const masker = createJournalMasker(journal, env);
+  const draft = fromJournal(maskAgain(journal, masker));
   if (draft === undefined)
     throw new UserError(
       `The journal \`${file}\` has no command that is not on its page`,
       'in `runbook guide`, type `!` and a command to run one',
     );
-  const text = createJournalMasker(journal, env).mask(draft.text);
-  return { ...draft, text, file, name: `_${basename(file, '.jsonl')}.md` };
+  const text = masker.mask(draft.text);
+  return { ...draft, text, file, isDraft: true, name: `_${basename(file, '.jsonl')}.md` };
 }
 
 export function importFile(file: string, rules: readonly AlertRule[], cwd: string): Imported {
@@ -43,19 +82,16 @@ export function importFile(file: string, rules: readonly AlertRule[], cwd: strin
   return { file, name, ...convert(file, read(file, cwd), { rules }) };
 }
 
-/** With its images and other files, so that links keep working. */
+/** With its images and other files, so that links keep working, but without journals. */
 export function importFolder(
   folder: string,
   to: string,
   rules: readonly AlertRule[],
   cwd: string,
 ): readonly Imported[] {
-  // The pattern would not enter a folder that is a symbolic link.
-  const root = realpathSync(resolve(cwd, folder));
-  const names = globSync('**', { cwd: root, ignore: '**/node_modules/**' })
-    .filter((name) => statOf(resolve(cwd, folder, name))?.isFile())
-    .sort();
-  if (names.length === 0) throw new UserError(`\`${folder}\` has no files`);
+  const all = listFiles(folder, cwd);
+  if (all.length === 0) throw new UserError(`\`${folder}\` has no files`);
+  const names = all.filter((name) => !isJournal(join(folder, name), cwd));
   const renamed = renameFiles(names, (name) => existsSync(resolve(cwd, to, name)));
   for (const [name, other] of renamed)
     if (name !== other && staysAsItIs(name, read(join(folder, name), cwd))) renamed.set(name, name);
@@ -82,6 +118,14 @@ export function importFolder(
       name: page.text === undefined ? other : other.replace(cramFile, '.md'),
     };
   });
+}
+
+function listFiles(folder: string, cwd: string): readonly string[] {
+  // The pattern would not enter a folder that is a symbolic link.
+  const root = realpathSync(resolve(cwd, folder));
+  return globSync('**', { cwd: root, ignore: '**/node_modules/**' })
+    .filter((name) => statOf(resolve(cwd, folder, name))?.isFile())
+    .sort();
 }
 
 /** Returns the hidden files and folders, those of packages, and links that lead to no file. */

@@ -50,8 +50,17 @@ export function fromJournal(journal: Journal): ImportedPage | undefined {
       line: 1,
       message: `each step has \`${unknownRisk}\`: state its risk, and give each change an undo`,
     },
+    ...commands.flatMap((command) => noteLiterals(command, values)),
   ];
   return { text: lines.join('\n'), steps: commands.length, notes };
+}
+
+function noteLiterals({ name, command, values = {} }: TypedCommand, run: RunValues): ImportNote[] {
+  const code = run.nameInCommand(escapeControls(command), values);
+  return run.listLiterals(code, values).map(([variable, value]) => ({
+    line: 1,
+    message: `\`${name}\` still has ${quoteCode(value)}, the value of \`${variable}\`: if it means that, write \`$${variable}\``,
+  }));
 }
 
 /** Says where the operator has left the page, and what its last step had printed. */

@@ -41,6 +41,13 @@ export class RunValues {
     return named;
   }
 
+  /** Returns the variables whose values are still in a command, because they are short or stand where a shell expands them. */
+  listLiterals(code: string, values: Values): readonly (readonly [name: string, value: string])[] {
+    return Object.entries(values).filter(
+      ([name, value]) => isVariable(name) && value !== '' && findWords([value]).test(code),
+    );
+  }
+
   writeSample(line: string, values: Values): string {
     if (isOmission(line)) return '...';
     const write = (text: string, isFirst: boolean) =>
@@ -50,21 +57,30 @@ export class RunValues {
       .join('');
   }
 
-  /** Returns text and names in turn. A value counts only as a whole word, so `db-1` is not found in `db-10`. */
+  /** Returns text and names in turn. */
   #split(text: string, values: Values): readonly string[] {
     const known = Object.entries(values)
-      .filter(([name, value]) => /^[A-Z][A-Z\d_]*$/.test(name) && value.length >= shortestValue)
+      .filter(([name, value]) => isVariable(name) && value.length >= shortestValue)
       .filter(([name, value]) => !hasMask(value) && (this.used.get(name) ?? value) === value)
       .toSorted(([, one], [, other]) => other.length - one.length);
     if (known.length === 0) return [text];
-    const any = known.map(([, value]) => RegExp.escape(value)).join('|');
-    const pieces = text.split(new RegExp(`(?<![\\w\\\\-]|\\w\\.)(${any})(?![\\w-]|\\.\\d)`));
+    const pieces = text.split(findWords(known.map(([, value]) => value)));
     return pieces.map((piece, at) => {
       const [name = ''] = at % 2 === 0 ? [] : (known.find(([, value]) => value === piece) ?? []);
       this.use(name, values);
       return name || piece;
     });
   }
+}
+
+function isVariable(name: string): boolean {
+  return /^[A-Z][A-Z\d_]*$/.test(name);
+}
+
+/** A value counts only as a whole word, so `db-1` is not found in `db-10`. */
+function findWords(values: readonly string[]): RegExp {
+  const any = values.map((value) => RegExp.escape(value)).join('|');
+  return new RegExp(`(?<![\\w\\\\-]|\\w\\.)(${any})(?![\\w-]|\\.\\d)`);
 }
 
 /** Returns the text of a word that is plain, or in one pair of quotes, and that has nothing which the shell expands. */

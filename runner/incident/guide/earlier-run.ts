@@ -7,6 +7,7 @@ import { askAboutDifferences } from '../live/accept-resume.ts';
 import type { GuideRequest } from '../live/guide-request.ts';
 import { keepCopy } from '../live/hand-over/fetch.ts';
 import { Relay } from '../live/hand-over/relay.ts';
+import type { Missed } from '../live/hand-over/sittings.ts';
 import { describeCutOff } from '../live/journal/file.ts';
 import {
   describeUndone,
@@ -77,12 +78,12 @@ async function acceptMissed(
   if (finished && !options.undo && !found.isUndone)
     throw new UserError(
       `${finished.sentence}, so \`${found.path}\` is out of date`,
-      'ask them for their journal, or start a new run',
+      'start a new run. To read the end, ask them for the file in their `.runbook/journal`',
     );
   const lines = [
     `\`${found.path}\` is out of date. It lacks this:`,
     ...missed.map(({ sentence }) => `• ${sentence}`),
-    'Steps that it offers may have run since, and they may still be at work. Ask them for the command that their run prints when it stops, or for their journal.',
+    describeWayOn(missed),
   ];
   const wrapped = lines.flatMap((line) => wrapText(safeLine(line), look.width));
   await terminal.print(`${wrapped.join('\n')}\n`);
@@ -91,4 +92,12 @@ async function acceptMissed(
   );
   if (typed.kind !== 'text' || typed.text !== 'anyway') throw new LeftAtStart();
   return missed.map(({ at }) => at);
+}
+
+/** Only a run that stops early prints a command, and only on a terminal. The file always exists. */
+function describeWayOn(missed: readonly Missed[]): string {
+  const last = missed.findLast(({ isInJournal }) => isInJournal);
+  if (last === undefined) return 'Ask them whether the steps that it offers are still needed.';
+  const atWork = last.isOver ? '' : ', and they may still be at work';
+  return `Steps that it offers may have run since${atWork}. Ask them for the file of this run in their \`.runbook/journal\`, and name it with \`--journal FILE\`.`;
 }

@@ -7,10 +7,11 @@ import { type Outcome, worstOutcome } from '../../model/verdict.ts';
 import { count } from '../../results/report/format-time.ts';
 import { describeOmission } from '../../results/report/reservations.ts';
 import { safeLine } from '../../results/report/safe-lines.ts';
+import { createPageProgram } from '../../run/walk.ts';
 import { exitCodes } from '../../system/exit-code.ts';
 import type { Terminal } from '../../system/terminal.ts';
 import type { GuideRequest } from '../live/guide-request.ts';
-import { splitUndoRuns } from '../live/journal/changes.ts';
+import { listChangesInEffect, splitUndoRuns } from '../live/journal/changes.ts';
 import type { JournalWriter } from '../live/journal/file.ts';
 import { describeRest } from '../live/journal/outcome.ts';
 import type { EarlyEnd } from '../live/journal/recorder.ts';
@@ -67,7 +68,15 @@ export async function finishGuide(request: GuideRequest, end: GuideEnd): Promise
     hasVerdict(results, id),
   );
   const code = exitCodeOf([...results, ...around], hasRun);
-  return code === exitCodes.pass && led.hasRefused ? exitCodes.handOver : code;
+  const isLeft = led.hasRefused || (request.options.undo && hasUndoLeft(end.plan, live.journal));
+  return code === exitCodes.pass && isLeft ? exitCodes.handOver : code;
+}
+
+function hasUndoLeft(plan: Plan, journal: JournalWriter): boolean {
+  const program = createPageProgram(plan);
+  return listChangesInEffect(journal).some(
+    ({ page = plan.runbook.file, step }) => program.findChange({ file: page, step })?.undo,
+  );
 }
 
 /** Commands and links are indented, and stay on one line so that they can be copied. */

@@ -75,17 +75,17 @@ export class Announcer {
   }
 
   /** Resolves to one sentence for each message that the chat has not got. A run without a change posts nothing. */
-  async announceEnd(): Promise<readonly string[]> {
+  async announceEnd(journal: Journal): Promise<readonly string[]> {
     const ofPeople = (await Promise.all(this.#ofPeople)).flat();
     if (this.#start === undefined) return ofPeople;
     const ofStart = await this.#start;
-    const changes = nameChangesInEffect(this.#journal).toReversed();
+    const changes = nameChangesInEffect(journal).toReversed();
     const rest = changes.length > changesMax ? [`and ${changes.length - changesMax} more`] : [];
     const inEffect = [...changes.slice(0, changesMax), ...rest].join(', ') || 'none';
     const ofEnd = await this.#post((style) => [
       this.#describeRun('ended', style),
       style.prose(safeLine(`Changes in effect: ${inEffect}`)),
-      style.prose(safeLine(`Outcome: ${describeOutcome(this.#journal)}`).slice(0, 500)),
+      style.prose(safeLine(`Outcome: ${describeOutcome(journal)}`).slice(0, 500)),
     ]);
     const others = Object.entries({ start: ofStart, end: ofEnd }).flatMap(([what, reason]) =>
       reason === undefined ? [] : `The chat was not told of the ${what} of this run: ${reason}`,

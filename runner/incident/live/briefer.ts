@@ -11,6 +11,8 @@ import type { Bindings } from '../../plan/walk/state.ts';
 import type { RanStep, ReachedStep, ShellView } from '../../run/step-controller.ts';
 import type { StepVisit } from '../../run/visit.ts';
 import type { Journal } from '../log/journal.ts';
+import type { Circumstances } from '../log/obstacles.ts';
+import { quoteCode } from '../log/timeline.ts';
 import { type Briefing, describeParts } from '../screens/briefing.ts';
 import { nameOf, type StepPlace } from '../screens/step-place.ts';
 import type { JournalWriter } from './journal/file.ts';
@@ -20,12 +22,14 @@ import type { SavedShell } from './journal/replay.ts';
 import {
   describeAbove,
   describeRuns,
+  findOtherValues,
   readStepStatuses,
   type StepStatus,
   statusesNear,
 } from './journal/step-history.ts';
 import { Places } from './memory/places.ts';
-import { describeLoss, describeMissing, findObstacle, fingerprint } from './shell-news.ts';
+import { findCheckout, settleUndoDirectory, type UndoDirectory } from './memory/undo-directory.ts';
+import { describeLoss, describeMissing, fingerprint } from './shell-news.ts';
 import type { Variables } from './variables.ts';
 
 export interface BrieferOf {
@@ -46,12 +50,10 @@ export interface BrieferOf {
 export interface Brief extends Briefing {
   /** It is empty for a step that only reads. */
   readonly place: Place;
-  /** Where an undo or a resumed run belongs, if the shell could not be sent back there. */
-  readonly recordedPlace?: Place;
+  /** Present if the shell could not be sent back to where an undo or a resumed run belongs. */
+  readonly places: Circumstances['places'];
   /** Variables that the step uses, and that a step above should have set. */
   readonly missing: readonly string[];
-  /** Why the step cannot run, whatever its values. */
-  readonly obstacle: string | undefined;
   /** What to say if the shell is a new one. */
   readonly news?: string;
   /** Whether something is not as the lead believes, so that not even a read-only step may run unasked. */
@@ -159,11 +161,16 @@ export class Briefer {
     probes: boolean,
     isOnWay: (step: Step) => boolean,
   ): Promise<Brief> {
-    const { journal, variables } = this.#of;
+    const { plan, journal, variables, home } = this.#of;
     const { step } = turn;
     const [steps, place] = [this.stepsAround(turn), this.placeOf(turn)];
     const { news, isUnexpected } = await this.#inspect(turn, probes);
     const { recordedPlace, ...whither } = await this.places.prepare(turn);
+    const { directories, warning } = await settleUndoDirectory(
+      turn,
+      journal,
+      findCheckout(plan, home),
+    );
     // That may have changed variables.
     const view = await turn.inspect({ keepsLoss: true });
     this.#view = view;
@@ -178,13 +185,18 @@ export class Briefer {
       ...this.#cautions(step, view),
       ...missing.map((name) => describeMissing(name, step)),
       ...(caveat ? [`${caveat}.`] : []),
+      ...(warning ? [warning] : []),
       ...(recordedPlace && isRead ? [describeDetour(whither.place, recordedPlace)] : []),
     ];
     const known = used.filter((name) => view.values.has(name) && !missing.includes(name));
     const { directory } = view.own;
-    const history = this.#history(step, nameOf(place), statuses);
+    const shown = Object.fromEntries(known.map((name) => [name, this.#shown(name, view)]));
+    const history = [
+      ...this.#describeRuns(step, nameOf(place), shown),
+      ...this.#describeLosses(turn),
+    ];
     const briefing = {
-      values: Object.fromEntries(known.map((name) => [name, this.#shown(name, view)])),
+      values: shown,
       directory: directory && variables.masker.mask(directory),
       place: isRead ? {} : whither.place,
       above: describeAbove(steps.slice(0, steps.indexOf(step)).filter(isOnWay), statuses, place),
@@ -195,12 +207,24 @@ export class Briefer {
     const values = used.map((name) => view.values.get(name));
     return {
       ...briefing,
-      ...(recordedPlace && !isRead && { recordedPlace }),
+      places: this.#comparePlaces(whither.place, isRead ? undefined : recordedPlace, directories),
       missing,
-      obstacle: findObstacle(turn, view),
       ...(news !== undefined && { news: variables.masker.mask(news) }),
       isSurprising: isUnexpected || cautions.length > 0,
       state: JSON.stringify([place, this.#shells, values, briefing]),
+    };
+  }
+
+  #comparePlaces(
+    now: Place,
+    recorded: Place | undefined,
+    directories: UndoDirectory['directories'],
+  ): Brief['places'] {
+    if (directories === undefined) return recorded && { recorded, now };
+    const { masker } = this.#of.variables;
+    return {
+      recorded: { ...(recorded ?? now), directory: masker.mask(directories.recorded) },
+      now: { ...now, directory: masker.mask(directories.now) },
     };
   }
 
@@ -309,24 +333,40 @@ export class Briefer {
     return [...other, ...called, ...unread];
   }
 
-  #history(step: Step, name: string, statuses: ReadonlyMap<string, StepStatus>): readonly string[] {
+  /** Another run with other parameters is about something else. */
+  #describeRuns(step: Step, name: string, shown: Briefing['values']): readonly string[] {
     const { plan, journal, home } = this.#of;
-    // Programs read variables that no command names, and any command may depend on the directory.
+    const values = Object.fromEntries(
+      Object.entries(shown).filter(([each]) => !namesSetBy(step).includes(each)),
+    );
+    const describe = (run: Journal, where: string) => {
+      const other = Object.entries(findOtherValues(run, name, values));
+      if (run !== journal && other.some(([each]) => Object.hasOwn(plan.parameters, each)))
+        return [];
+      const named = other.map(([each, value]) => quoteCode(`${each}=${value}`)).join(', ');
+      const status = readStepStatuses(run).get(name);
+      return describeRuns(status, named ? `${where} with ${named}` : where) ?? [];
+    };
+    const others =
+      isChange(step) || step.isByHand ? otherRunsOf(plan.runbook.file, journal, home) : [];
+    const elsewhere = others.flatMap((other) => describe(other, `in \`${other.path}\``));
+    return [describe(journal, 'in this run'), elsewhere.slice(0, 1)].flat();
+  }
+
+  /**
+   * Programs read variables that no command names, and any command may depend on the directory. But an undo has both from
+   * its change, if the runner has made that.
+   */
+  #describeLosses({ undoes }: ReachedStep): readonly string[] {
+    const isRestored = undoes !== undefined && Object.hasOwn(undoes.change.values, 'PWD');
     const lost = describeParts({
       variables: [...this.#lostVariables].filter((each) => /^[A-Z]/.test(each)),
       functions: [],
       ...(this.#lostDirectory !== undefined && { directory: this.#lostDirectory }),
     });
-    const others =
-      isChange(step) || step.isByHand ? otherRunsOf(plan.runbook.file, journal, home) : [];
-    const elsewhere = others
-      .map((other) => describeRuns(readStepStatuses(other).get(name), `in \`${other.path}\``))
-      .find((text) => text !== undefined);
     return [
-      describeRuns(statuses.get(name), 'in this run'),
-      elsewhere,
       this.#newShellAt && `The shell was replaced by a new one before \`${this.#newShellAt}\`.`,
-      lost && `Lost with an earlier shell: ${lost}.`,
+      lost && !isRestored && `Lost with an earlier shell: ${lost}.`,
     ].filter((text): text is string => Boolean(text));
   }
 }

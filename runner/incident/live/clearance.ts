@@ -73,7 +73,9 @@ export class Clearance {
     const { approvals, refusals } = this.#parts;
     const state = JSON.stringify([brief.state, facts.places, facts.leftover?.reason]);
     const subject = refusals.identify(turn, brief);
-    const standing = await refusals.list(turn, subject, facts.ruling.needsSecondPerson);
+    const own = await refusals.list(turn, subject, facts.ruling.needsSecondPerson);
+    const others = (await refusals.listForTyped(turn)).filter((each) => each.subject !== subject);
+    const standing = [...own, ...others];
     await approvals.bindTo({ state, subject, refusals: standing });
     const assess = (...problems: readonly string[]): Assessment => ({
       turn,
@@ -160,15 +162,14 @@ export class Clearance {
       refusal: refused && describeRefusal(refused, plan, step, lead !== 'assistant'),
       unconfirmed: await find('confirm'),
       needsSecondPerson:
-        (isTyped === true || phase.kind === 'steps') && needsSecondPerson(step, plan),
+        ((isTyped === true || phase.kind === 'steps') && needsSecondPerson(step, plan)) ||
+        (await this.#parts.refusals.listForTyped(turn)).length > 0,
     };
   }
 
   async #gather(turn: ReachedStep, brief: Brief, ruling: Ruling): Promise<Circumstances> {
-    const { missing: lacking, place: now, recordedPlace: recorded } = brief;
-    const facts = { lacking, places: recorded && { recorded, now } };
-    const refusal = ruling.refusal ?? brief.obstacle;
-    if (refusal !== undefined) return { ...facts, ruling: { ...ruling, refusal } };
+    const facts = { lacking: brief.missing, places: brief.places };
+    if (ruling.refusal !== undefined) return { ...facts, ruling };
     try {
       return { ...facts, ruling, leftover: await this.#parts.findLeftover(turn) };
     } catch (error) {

@@ -5,6 +5,7 @@ import { relative } from 'node:path';
 import { isHostTrouble } from '../../errors.ts';
 import type { Masker } from '../../mask/masker.ts';
 import { maskerOf } from '../../mask/plan-masker.ts';
+import { byForm } from '../../mask/spans.ts';
 import type { Leftover } from '../../model/leftover.ts';
 import { shortestSecret } from '../../model/parameter-value.ts';
 import { mayChange, type Plan } from '../../model/plan.ts';
@@ -29,6 +30,7 @@ import { listChangesInEffect } from './journal/changes.ts';
 import { JournalWriter } from './journal/file.ts';
 import type { Found } from './journal/find.ts';
 import { findJournalHome } from './journal/home.ts';
+import { findLateSecrets, learnLateSecrets, maskAgain } from './journal/late-secrets.ts';
 import { newJournalPath } from './journal/list.ts';
 import { findPrivateFolder, PrivateValues, removeExpiredFiles } from './journal/private-values.ts';
 import { JournalRecorder } from './journal/recorder.ts';
@@ -39,6 +41,7 @@ import { findLockHost } from './lock-host.ts';
 import { describeOpenRun } from './memory/describe-leftover.ts';
 import { RunMemory } from './memory/run-memory.ts';
 import { makesChange, readSubject } from './memory/subject.ts';
+import { findCheckout } from './memory/undo-directory.ts';
 import { RunLocks } from './run-locks.ts';
 import { Variables } from './variables.ts';
 import { witnessOf } from './witness.ts';
@@ -100,6 +103,9 @@ export class LiveRun {
     this.#memory = new RunMemory(request, journal, locks);
     this.#privateValues = new PrivateValues(journal.start, io.env);
     if (found?.isUndone === false) learnSecrets(masker, this.#privateValues);
+    learnLateSecrets(masker, journal);
+    const key = relay?.findKey(journal);
+    if (key) masker.add(byForm, key.code);
     this.journal = journal;
     this.steps = listOwnSteps(plan);
     const variables = new Variables(plan, journal, masker);
@@ -132,6 +138,7 @@ export class LiveRun {
       isLed: lead !== 'nobody',
       privateValues: options.fixture ? undefined : this.#privateValues,
       env: { ...request.env, ...plan.target?.env },
+      checkout: findCheckout(plan, findJournalHome(request)),
       beforeChange: async ({ phase, step, isTyped }) => {
         await locks?.acquire(phase.file);
         if (isTyped || mayChange(step, plan)) this.#announcer?.announceStart(step);
@@ -196,22 +203,23 @@ export class LiveRun {
     const { lead, io } = this.#request;
     // The key opens the journal, so no log may get it.
     const isSeen = [io.stdin, io.stdout, io.stderr].every(({ isTerminal }) => isTerminal);
+    const copy = maskAgain(this.journal, this.variables.masker);
     let key: HandOverKey | undefined;
     try {
       await this.#memory.end();
-      key = await this.#relay?.end(this.journal, isSeen && lead !== 'assistant' && !io.env['CI']);
+      key = await this.#relay?.end(copy, isSeen && lead !== 'assistant' && !io.env['CI']);
     } finally {
       await this.#locks?.release();
     }
     problems.push(...this.#takeNotes());
     const isKept = listChangesInEffect(this.journal).some(({ change }) => change?.saved);
     if (!isKept) this.#privateValues.remove();
-    const aftermath = await describeAftermath(this.#request, this.journal, {
+    const aftermath = await describeAftermath(this.#request, copy, {
       privateValues: this.#privateValues,
       blocking: this.#memory.blocking,
       key,
     });
-    problems.push(...((await this.#announcer?.announceEnd()) ?? []));
+    problems.push(...((await this.#announcer?.announceEnd(copy)) ?? []));
     return [...aftermath, ...problems.flatMap((text) => ['', safeLine(text)])];
   }
 
@@ -230,7 +238,8 @@ export class LiveRun {
   /** Returns a sentence if the journal has no room for its end. The changes in effect matter all the more then. */
   #closeJournal(end: LiveEnd): string[] {
     try {
-      this.journal.write({ kind: 'close', ...end, unfinished: this.#listUnfinished(end) });
+      const secrets = findLateSecrets(this.journal, this.variables.masker);
+      this.journal.write({ kind: 'close', ...end, secrets, unfinished: this.#listUnfinished(end) });
       return [];
     } catch (error) {
       if (!isHostTrouble(error)) throw error;

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import type { Step } from '../../model/runbook.ts';
 import type { ShellParts } from '../../model/shell-parts.ts';
-import type { ReachedStep, ShellLoss, ShellView } from '../../run/step-controller.ts';
+import type { ShellLoss } from '../../run/step-controller.ts';
 import { describeParts } from '../screens/briefing.ts';
 
 export function describeMissing(name: string, { outerNames }: Step): string {
@@ -30,15 +30,4 @@ export function describeLoss({ isTold, lost }: ShellLoss, own: ShellParts): stri
 /** Long enough to notice another value, too short to find the value from it. */
 export function fingerprint(value: string): string {
   return createHash('sha256').update(value).digest('hex').slice(0, 4);
-}
-
-/** An undo runs in the directory of its change, or not at all. */
-export function findObstacle(
-  { undoes, masker }: ReachedStep,
-  { directory }: ShellView,
-): string | undefined {
-  const wanted = undoes?.change.values['PWD'] ?? directory;
-  return wanted === directory
-    ? undefined
-    : masker.mask(`The change ran in the directory \`${wanted}\`, which the shell cannot enter`);
 }

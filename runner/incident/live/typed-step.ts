@@ -10,9 +10,10 @@ import { listPageSteps } from '../../run/values/injection-guard.ts';
 /** Resolves to the step, or to the reason why the text is none. */
 export async function readTypedStep(code: string, id: string, plan: Plan): Promise<Step | string> {
   if (!isValidShell(code)) return 'That is not a whole command of bash';
-  const [{ parseRunbook }, { withRecognisedChanges }] = await Promise.all([
+  const [{ parseRunbook }, { withRecognisedChanges }, { gravest }] = await Promise.all([
     import('../../page/parse/parse-runbook.ts'),
     import('../../page/check/changes/recognise.ts'),
+    import('../../page/check/changes/change.ts'),
   ]);
   const fence = '`'.repeat(code.split('`').length + 2);
   // A person is there to press Ctrl-C, so the limit only ends a command that was forgotten.
@@ -21,10 +22,15 @@ export async function readTypedStep(code: string, id: string, plan: Plan): Promi
   const [step] = allSteps(withRecognisedChanges(runbook));
   const error = diagnostics.find(({ severity }) => severity === 'error');
   if (error !== undefined || step === undefined) return error?.message ?? 'That is no command';
+  // It may call a function of the page, or use one of its variables.
+  const sections = [...plan.runbook.sections, ...runbook.sections];
+  const onPage = allSteps(withRecognisedChanges({ ...plan.runbook, sections })).at(-1);
+  const recognised = gravest([step.recognised, onPage?.recognised]);
   // What a page says about a command also holds if somebody types it.
   const same = includeUndos(listPageSteps(plan)).filter((each) => each.code.trim() === code);
   return {
     ...step,
+    ...(recognised && { recognised }),
     title: 'A command of the operator',
     risk: same.find(statesChange)?.risk ?? step.risk,
     ...(same.some((each) => each.needsSecondPerson) && { needsSecondPerson: true }),

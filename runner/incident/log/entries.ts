@@ -35,6 +35,8 @@ const changeSchema = z.object({
   at: z.int(),
   /** What its undo needs, as far as the journal may have it. */
   values: bindings,
+  /** Its directory, from the folder of the project. Only a change in the operator's own checkout has it. */
+  folder: z.optional(z.string()),
   /** The variables that the undo needs although it may not name them, and whose values the journal lacks. */
   lost: z.optional(z.array(name)),
   /** The variables of its undo that it may set through a function. */
@@ -231,6 +233,8 @@ export const entrySchema = z.discriminatedUnion('kind', [
     early: z.optional(
       z.object({ kind: z.enum(['fail', 'escalation']), step: z.string(), reason: z.string() }),
     ),
+    /** Where earlier entries have a value that has only later turned out to be a secret. Entries count from 0. */
+    secrets: z.optional(z.array(z.object({ entry: z.int(), from: z.int(), to: z.int() }))),
     /** What is left although the steps are over, as the pages of that time had it. */
     unfinished: z.optional(z.array(z.object({ step: line, state: unfinishedSchema }))),
   }),

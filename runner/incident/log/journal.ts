@@ -97,6 +97,7 @@ export function toIncident(journal: Journal): Incident {
 function shareEntry(entry: Entry): Entry | [] {
   if (entry.kind === 'value') return hasMask(entry.value) ? [] : entry;
   if (entry.kind === 'resume') return { ...entry, witness: undefined };
+  if (entry.kind === 'close') return { ...entry, secrets: undefined };
   if (entry.kind === 'command') return { ...entry, values: undefined, place: undefined };
   if (entry.kind === 'output') return { ...entry, directory: undefined };
   if (entry.kind === 'copy')

@@ -19,6 +19,8 @@ export interface Program {
   readonly type: (line: string) => void;
   readonly pressCtrlC: () => void;
   readonly hasEnded: () => boolean;
+  /** Only a program in this process has it. */
+  readonly exitCode?: () => number | undefined;
   readonly kill: () => Promise<void>;
 }
 
@@ -108,15 +110,20 @@ function createKeyboard(folder: string, user: string) {
 export const inThisProcess: Programs = {
   start(folder, args, user) {
     const { io, ...keyboard } = createKeyboard(folder, user);
-    let hasEnded = false;
-    const ended = cli(args, io).then(() => {
-      hasEnded = true;
+    let exitCode: number | undefined;
+    const ended = cli(args, io).then((code) => {
+      exitCode = code;
     });
     const end = () => {
       keyboard.pressCtrlC();
       return ended;
     };
-    return { ...keyboard, hasEnded: () => hasEnded, kill: () => feignKill(folder, end) };
+    return {
+      ...keyboard,
+      hasEnded: () => exitCode !== undefined,
+      exitCode: () => exitCode,
+      kill: () => feignKill(folder, end),
+    };
   },
   async serve(folder) {
     const { io } = createKeyboard(folder, 'alice');

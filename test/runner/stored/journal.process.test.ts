@@ -4,7 +4,9 @@ import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { livePage } from '../cli/live-page.ts';
+import { runCli } from '../cli/run-cli.ts';
 import { inFolder } from '../consent/person.ts';
+import { journalPath } from '../incident/guide/guide-page.ts';
 
 const readSample = (name: string) => readFileSync(join(import.meta.dirname, `${name}.txt`), 'utf8');
 
@@ -68,3 +70,34 @@ test.each(['--undo', '--close'])(
     expect(effects()).toEqual(['raise b', ...(option === '--undo' ? ['lower a'] : []), 'raise a']);
   },
 );
+
+test('a journal of 0.6.0 that was handed over keeps its refusal, its typed command and its undo', async () => {
+  const { folder, runbook, effects } = await open('promote.md', 'journal-with-refusal.jsonl');
+  const config = "export const config = { template: [], targets: { live: { policy: 'open' } } };";
+  writeFileSync(join(folder, 'runbook.config.mjs'), config);
+  expect((await runbook('journal old.jsonl')).stdout).toMatch(
+    /`bob` has refused `promote`: `Not today`.*Typed `command-1`.*lag 41.*Went on without what others/s,
+  );
+  const guide = (mode: string, ...answers: string[]) =>
+    inFolder(folder, ['guide', 'a.md', '--target', 'live', '--journal', 'old.jsonl', mode], () =>
+      answers.shift(),
+    );
+  // The sample's target had another environment, which takes the first `y`.
+  expect(await guide('--resume', 'y')).toMatch(/! `bob` has refused this step at .*: Not today/);
+  await guide('--undo', 'y');
+  expect(effects()).toEqual(['unpause 42']);
+});
+
+test('a log that a browser of 0.5.0 has saved goes on with its values, its note and its second person', async () => {
+  const { folder, effects } = await livePage('', '', {
+    'p.md': readSample('fail-over.md'),
+    'saved.json': readSample('incident-from-browser.json'),
+  });
+  const guide = (words: string, ...answers: string[]) =>
+    inFolder(folder, `guide p.md --target here ${words}`.split(' '), () => answers.shift());
+  expect(await guide('--resume --journal saved.json', 'y')).toContain(
+    'Note of dana: The primary is gone',
+  );
+  expect(effects()).toEqual(['announce db-2 in west']);
+  expect((await runCli(folder, ['journal', journalPath(folder)])).stdout).toMatch(/`erin`/);
+});

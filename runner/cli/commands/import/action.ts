@@ -7,6 +7,8 @@ import {
   importFile,
   importFolder,
   importJournal,
+  importJournals,
+  isJournal,
   listLeftOut,
   read,
   refuseToOverwrite,
@@ -40,18 +42,25 @@ export async function importCommand(
     );
   const { config, folder } = await loadConfig(undefined, io.cwd);
   const rules = readAlertRules(config.alerts, folder);
-  const all = paths.flatMap((path) => {
+  const pages = paths.flatMap((path) => {
     if (folders.includes(path)) return importFolder(path, to ?? '.', rules, io.cwd);
-    return isJournal(path) ? importJournal(path, io) : importFile(path, rules, io.cwd);
+    const isOfRun = path.endsWith('.jsonl') || isJournal(path, io.cwd);
+    return isOfRun ? importJournal(path, io) : importFile(path, rules, io.cwd);
   });
-  const hidden = folders.flatMap((each) => listLeftOut(each, io.cwd));
+  const journals = folders.map((each) => importJournals(each, io));
+  const all = [...pages, ...journals.flatMap(({ drafts }) => drafts)];
+  if (all.length === 0)
+    throw new UserError(
+      'None of these journals has a command that is not on its page',
+      'in `runbook guide`, type `!` and a command to run one',
+    );
+  const hidden = [
+    ...folders.flatMap((each) => listLeftOut(each, io.cwd)),
+    ...journals.flatMap(({ leftOut }) => leftOut),
+  ];
   if (to === undefined) await printPages(all, io);
   else await writePages(all, hidden, to, folders.length === 0 && all.length <= mostFiles, io);
   return exitCodes.pass;
-}
-
-function isJournal(path: string): boolean {
-  return path.endsWith('.jsonl');
 }
 
 async function printPages(all: readonly Imported[], io: Io): Promise<void> {
@@ -134,7 +143,7 @@ function summarizeFiles(all: readonly Imported[], leftOut: readonly string[]): s
 }
 
 function describeNextSteps(all: readonly Imported[], to: string): string {
-  if (all.every(({ file }) => isJournal(file)))
+  if (all.every(({ isDraft }) => isDraft))
     return '\nnext: runbook explain learn-from-an-incident  says how a draft becomes a tested page\n';
   const advice = all.some(({ steps }) => steps > 0)
     ? 'next: runbook explain existing-runbooks  says how to adopt a page\n'

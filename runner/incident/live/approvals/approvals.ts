@@ -239,7 +239,9 @@ export class Approvals {
     this.#said = {};
     if (alone !== undefined) this.#parts.announcer?.announceAlone(step, alone);
     if ((by ?? alone ?? despite) === undefined) return undefined;
-    const { refusals, subject } = this.#matter;
+    const { subject } = this.#matter;
+    // The approval of a typed command lifts no refusal of another step.
+    const refusals = this.#matter.refusals.filter((each) => each.subject === subject);
     const isLifted = by !== undefined && refusals.length > 0;
     if (isLifted) await this.#parts.refusals.lift(refusals, subject);
     return {

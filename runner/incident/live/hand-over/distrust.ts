@@ -42,25 +42,23 @@ export class Distrust {
 
   /** Returns what may be kept of each entry. */
   filter(entries: readonly Entry[]): readonly Entry[] {
-    // An undo shows its directory before anybody agrees to it.
-    const keepsDirectory =
-      this.#entersFolders || entries.some((entry) => entry.kind === 'output' && entry.directory);
     return entries.flatMap((entry): Entry | [] => {
       if (entry.kind === 'command') return { ...entry, isFetched: true };
       if (entry.kind === 'output') return { ...entry, directory: undefined };
+      if (entry.kind === 'close') return { ...entry, secrets: undefined };
       if (entry.kind === 'value') return this.#declared.has(entry.name) ? entry : [];
-      if (entry.kind === 'copy') return { ...entry, ...this.#filterStep(entry, keepsDirectory) };
+      if (entry.kind === 'copy') return { ...entry, ...this.#filterStep(entry) };
       if (entry.kind !== 'result') return entry;
       const step = this.#pages.findStep(entry.file ?? '', entry.step);
       const captured = pick(entry.captured, (name, value) => couldCapture(step, name, value));
       const shell = this.#filterShell(entry, step);
-      return { ...entry, ...this.#filterStep(entry, keepsDirectory), captured, shell };
+      return { ...entry, ...this.#filterStep(entry), captured, shell };
     });
   }
 
-  #filterStep({ each, change }: EntryOf<'copy' | 'result'>, keepsDirectory: boolean) {
-    // Without a `cd`, the directory is only that of the colleague's checkout.
-    const isKept = (name: string) => (name === 'PWD' ? keepsDirectory : this.#written.has(name));
+  #filterStep({ each, change }: EntryOf<'copy' | 'result'>) {
+    // An undo shows its directory before anybody agrees to it.
+    const isKept = (name: string) => name === 'PWD' || this.#written.has(name);
     return {
       isFetched: true as const,
       each: pick(each, (name) => this.#declared.has(name)),

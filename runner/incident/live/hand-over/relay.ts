@@ -56,9 +56,13 @@ export class Relay {
     await this.#try(keep, 'This run will be handed over with another key');
   }
 
+  findKey({ start }: Journal): HandOverKey | undefined {
+    return this.#keys.find(identifyRun(start));
+  }
+
   /** Resolves to the newest copy of a run that this account has handed over or taken over. */
-  async findCopy({ start }: Journal): Promise<Journal | undefined> {
-    const key = this.#keys.find(identifyRun(start));
+  async findCopy(journal: Journal): Promise<Journal | undefined> {
+    const key = this.findKey(journal);
     if (key === undefined) return undefined;
     const copies = await this.#try(() => this.#copies.read(key), unknownSince);
     return copies?.[0];
@@ -94,7 +98,7 @@ export class Relay {
     const isOver = close?.kind === 'close' && close.how === 'completed' && !close.early;
     if (isOver) await this.#markSitting(journal, true);
     const isShown = hasTerminal && !isOver;
-    const known = this.#keys.find(identifyRun(journal.start));
+    const known = this.findKey(journal);
     // Those who have had the run before get its end too.
     const key = known ?? (isShown ? createKey(this.#target) : undefined);
     if (key === undefined) return undefined;

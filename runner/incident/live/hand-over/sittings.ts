@@ -13,6 +13,8 @@ export interface Missed {
   readonly sentence: string;
   /** The run has reached its end there. */
   readonly isOver: boolean;
+  /** Somebody has a journal with this. Whoever closes a run needs none. */
+  readonly isInJournal: boolean;
 }
 
 /** `person` is about to go on. Their own journals tell them what they have closed or rolled back themselves. */
@@ -37,10 +39,15 @@ export function listMissed(
     if (mark.kind === 'sitting') {
       const end = mark.isOver ? ', and has finished it' : '';
       const sentence = `${who} on ${quoteCode(mark.host)} has gone on with this run at ${when}${end}`;
-      return { at, sentence: safeLine(sentence), isOver: mark.isOver };
+      return { at, sentence: safeLine(sentence), isOver: mark.isOver, isInJournal: true };
     }
     if (mark.kind !== 'closure' || mark.how === 'ended' || mark.who === person) return [];
-    return { at, sentence: safeLine(`${who} has ${mark.how} this run at ${when}`), isOver: false };
+    return {
+      at,
+      sentence: safeLine(`${who} has ${mark.how} this run at ${when}`),
+      isOver: false,
+      isInJournal: false,
+    };
   });
   return missed.toSorted((one, other) => one.at.localeCompare(other.at));
 }

@@ -1,4 +1,5 @@
 // Adds up the journals of a team: how often each page has run, how it has ended, and how long it has taken. Pure.
+import type { Entry } from '../../log/entries.ts';
 import type { Journal } from '../../log/journal.ts';
 import { hasEndedWell, identifyRun } from '../memory/read-journal.ts';
 import { listUndoneSteps, splitUndoRuns } from './changes.ts';
@@ -113,9 +114,25 @@ function addUp(runs: readonly Journal[]): Figures {
   };
 }
 
-/** Returns the last end of the steps, or the last resume if that has none. An undo comes after the run. */
+/** An undo comes after the run, and whoever resumes it only to look does not go on with it. */
+function readWork(journal: Journal): Journal {
+  const sittings: Entry[][] = [[]];
+  for (const entry of splitUndoRuns(journal).forward.entries) {
+    if (entry.kind === 'resume') sittings.push([]);
+    sittings.at(-1)?.push(entry);
+  }
+  const worked = sittings.filter((own, index) => index === 0 || own.some(isWork));
+  return { start: journal.start, entries: worked.flat() };
+}
+
+function isWork(entry: Entry): boolean {
+  if (entry.kind === 'close') return entry.how === 'completed' && !entry.early;
+  return entry.kind === 'copy' || entry.kind === 'result' || entry.kind === 'command';
+}
+
+/** Returns the last end of the steps, or the last resume if that has none. */
 function findLastTurn(journal: Journal) {
-  return splitUndoRuns(journal).forward.entries.findLast(
+  return readWork(journal).entries.findLast(
     (entry) => entry.kind === 'resume' || (entry.kind === 'close' && !entry.closedBy),
   );
 }
@@ -126,7 +143,7 @@ function readEnd(journal: Journal): RunEnd {
   if (close.how === 'failed' || close.early?.kind === 'fail') return 'failed';
   if (close.how !== 'completed') return 'quit';
   if (close.early) return 'escalated';
-  return hasEndedWell(splitUndoRuns(journal).forward) ? 'resolved' : 'incomplete';
+  return hasEndedWell(readWork(journal)) ? 'resolved' : 'incomplete';
 }
 
 /** It includes the waits between its operators, as the time to resolve an incident does. */

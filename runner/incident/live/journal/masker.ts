@@ -3,10 +3,12 @@ import type { Masker } from '../../../mask/masker.ts';
 import { createMasker } from '../../../mask/plan-masker.ts';
 import type { Io } from '../../../system/io.ts';
 import type { Journal } from '../../log/journal.ts';
+import { learnLateSecrets } from './late-secrets.ts';
 
-export function createJournalMasker({ entries }: Journal, env: Io['env']): Masker {
+export function createJournalMasker(journal: Journal, env: Io['env']): Masker {
   const masker = createMasker(env);
-  for (const entry of entries) {
+  learnLateSecrets(masker, journal);
+  for (const entry of journal.entries) {
     if (entry.kind === 'value') masker.learnVariables([[entry.name, entry.value]]);
     if (entry.kind === 'output') masker.learnForms(`${entry.output ?? ''}\n${entry.stderr ?? ''}`);
     if (entry.kind !== 'result') continue;

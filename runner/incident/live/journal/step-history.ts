@@ -1,7 +1,9 @@
 // What a journal says about each step: how it ended last, and how often it was begun.
 
+import { hasMask } from '../../../mask/secrets.ts';
 import type { Step } from '../../../model/runbook.ts';
 import type { Outcome } from '../../../model/verdict.ts';
+import type { Values } from '../../../plan/walk/state.ts';
 import type { Journal } from '../../log/journal.ts';
 import { isNear, nameOf, type StepPlace } from '../../screens/step-place.ts';
 import { listStepEntries } from './step-entries.ts';
@@ -77,6 +79,26 @@ export function describeRuns(status: StepStatus | undefined, where: string): str
   const end =
     status.outcome === 'unknown' ? 'its result is unknown' : `it ${outcomes[status.outcome]}`;
   return `This step already ran ${where}, ${when}; ${end}.`;
+}
+
+/** Returns what the step had in place of these values when it last ran, or nothing if it has ever run with them. */
+export function findOtherValues({ start, entries }: Journal, name: string, values: Values): Values {
+  const known: Record<string, string | null> = {};
+  let other: Values = {};
+  for (const entry of entries) {
+    if (entry.kind === 'value') known[entry.name] = entry.value;
+    if (entry.kind === 'result') Object.assign(known, entry.shell?.variables, entry.captured);
+    if (entry.kind !== 'copy') continue;
+    const page = entry.file === start.file ? undefined : entry.file;
+    if (nameOf({ ...entry, page }) !== name) continue;
+    const differing = Object.entries(values).flatMap(([variable, value]) => {
+      const had = entry.each?.[variable] ?? known[variable] ?? value;
+      return had === value || hasMask(had + value) ? [] : [[variable, had] as const];
+    });
+    if (differing.length === 0) return {};
+    other = Object.fromEntries(differing);
+  }
+  return other;
 }
 
 /** Blocks that the page itself skips are no checks. */

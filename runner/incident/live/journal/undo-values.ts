@@ -4,6 +4,7 @@ import { HostTrouble, isHostTrouble } from '../../../errors.ts';
 import { decodeArray } from '../../../model/shell-array.ts';
 import type { Bindings, Values } from '../../../plan/walk/state.ts';
 import type { ReachedStep } from '../../../run/step-controller.ts';
+import { locateInCheckout } from '../memory/undo-directory.ts';
 import type { Variables } from '../variables.ts';
 import type { PrivateValues } from './private-values.ts';
 import { type StepEntry, withheld } from './step-entries.ts';
@@ -19,6 +20,8 @@ export interface UndoValuePlaces {
   readonly privateValues: PrivateValues | undefined;
   /** The environment with which the shells begin. */
   readonly env: Readonly<Record<string, string | undefined>>;
+  /** The folder of the project, if the steps run on the operator's computer. */
+  readonly checkout: string | undefined;
 }
 
 /** Each value is searched for secrets and written to disk twice for each change, which the operator waits for. */
@@ -59,6 +62,9 @@ export async function saveUndoValues(
   return {
     at: walk.state.clock,
     values: { ...all, ...Object.fromEntries(withheldNames.map((name) => [name, withheld])) },
+    folder: withheldNames.includes('PWD')
+      ? undefined
+      : locateInCheckout(all['PWD'], places.checkout),
     lost: lost.size > 0 ? [...lost] : undefined,
     indirect: indirect.length > 0 ? indirect : undefined,
     saved: omitEmpty(saved),

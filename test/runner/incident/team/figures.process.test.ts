@@ -83,3 +83,13 @@ test('the time to resolve is the median of the resolved runs, and leaves out pra
     longestMs: 5_400_000,
   });
 });
+
+test('a resume in which nothing runs does not make a run longer', async () => {
+  const team = await openTeam(step('look risk=read-only', 'true'));
+  const addUp = async () =>
+    (await runCli(team.folders.alice, ['journal', '.runbook/journal', '--json'])).stdout;
+  await team.use('alice', ['guide', ...live], 'q');
+  const before = JSON.parse(await addUp());
+  await team.use('alice', ['guide', ...live, '--resume'], 'q');
+  expect(JSON.parse(await addUp())).toEqual(before);
+});

@@ -142,3 +142,65 @@ test('without a terminal there is no key, and without a shared host the run name
     /on this computer.*send the\sfile\s`.runbook/s,
   );
 });
+
+test('an undo that lacks the end of its run names the file that has it, and that file works', async () => {
+  const team = await openTeam(steps);
+  const { alice, bob } = team.folders;
+  await team.use('bob', findHandOver(await team.use('alice', guide, ...untilPromote)), 'y');
+  for (const name of team.listShared('runbook-journal')) rmSync(join(team.locks, name));
+  const screen = await team.use('alice', [...guide, '--undo'], 'q');
+  expect(screen).toMatch(/has finished it.*`--journal FILE`/s);
+  expect(screen).not.toContain('the command');
+  copyFileSync(join(bob, journalPath(bob)), join(alice, 'sent.jsonl'));
+  expect(
+    await team.use('alice', [...guide, '--undo', '--journal', 'sent.jsonl'], 'q'),
+  ).not.toContain('out of date');
+});
+
+test('a key or a request that is pasted into a note stays out of the journal', async () => {
+  const team = await openTeam(steps);
+  const command = findHandOver(await team.use('alice', guide, 'q'));
+  const [other, request] = ['0123456789abcdef'.repeat(2), 'fedcba9876543210'];
+  const note = `Use ${command[1]}, not runbook guide eu.${other} or runbook approve --config c.mjs eu.${request}`;
+  const screen = await team.use('bob', command, 'a', note, 'q');
+  expect(await team.postMortem('bob')).toMatch(
+    /Use live.\[masked\], not runbook guide eu.\[masked\] or .* eu.\[masked\]/,
+  );
+  expect(JSON.stringify(readJournal(team.folders.bob))).not.toMatch(
+    new RegExp([command[1], other, request].join('|')),
+  );
+  expect(findHandOver(screen)).toEqual(command);
+});
+
+test('a colleague first sees the answers, and nobody gets a typed value that has turned out to be a secret', async () => {
+  const choice = `${fence('text name=released by=hand', 'Was there a release?')}| If the answer is | Then |\n| --- | --- |\n| \`yes\` | Continue |\n| \`no\` | Done |\n\n`;
+  const value =
+    fence('text name=build by=hand', 'Which one?') + fence('text expect', '<BUILD integer>');
+  const team = await openTeam(choice + value + steps);
+  const typed = ['! P=Lt3plantedLate55', '! export DB_PASSWORD=$P'];
+  const command = findHandOver(await team.use('alice', guide, '1', '4711', ...typed, 'q'));
+  const again = await team.use('alice', [...guide, '--resume'], 'q');
+  const screen = await team.use('bob', command, 'q');
+  expect(screen).toMatch(/`released` .*\(alice\): `yes`.*\n.*`build` .*\(alice\): BUILD=4711/);
+  const { alice, bob } = team.folders;
+  const draft = (await runCli(alice, ['import', journalPath(alice)])).stdout;
+  const derived = [
+    again,
+    screen,
+    draft,
+    await team.postMortem('alice'),
+    JSON.stringify(readJournal(bob)),
+  ];
+  expect(derived.filter((text) => text.includes('Lt3plantedLate55'))).toEqual([]);
+  expect(draft).toMatch(/name=command-1 .*skip=.*\nP=\[secret\]/);
+});
+
+test('a step has not already run if it ran for another value', async () => {
+  const facts = '  parameters:\n    QUEUE: { description: The queue., example: orders }\n';
+  const team = await openTeam(step('purge risk=mutating', 'echo "$QUEUE" >>"$EFFECTS"'), { facts });
+  const use = (queue: string, answer: string) =>
+    team.use('alice', [...guide, '--param', `QUEUE=${queue}`], answer);
+  await use('orders', 'y');
+  expect(await use('q2', 'y')).not.toContain('already ran');
+  expect(await use('orders', 'q')).toContain('already ran');
+});

@@ -95,3 +95,26 @@ test('an assistant leaves a note, and learns who must approve and who has refuse
   await call('end_run', { run });
   expect(team.effects()).toEqual([]);
 });
+
+test('while a refusal stands, a typed command that may change something needs the second person too', async () => {
+  const team = await openTeam(promote, { facts });
+  const alice = await team.start('alice', guide, 'y');
+  const bob = await team.start('bob', ['approve', alice.request ?? '']);
+  await bob.after(() => bob.program.type('no'), /chat: $/);
+  await alice.after(() => bob.type('Not today'));
+  await alice.type('! echo $((6*7))');
+  expect(alice.news).toMatch(/command-1: done.*42/s);
+
+  const typed = `! echo promote db-a >>${team.effectsFile}`;
+  await alice.type(typed);
+  expect(team.effects()).toEqual([]);
+  await alice.type('y');
+  await alice.after(alice.program.pressCtrlC);
+  expect(alice.news).toContain('after a refusal nobody may go on alone');
+  for (const line of [typed, 'y']) await alice.type(line);
+  const carol = await team.start('carol', ['approve', alice.request ?? '']);
+  expect(carol.news).toMatch(/! `bob` has refused `promote` at .*: Not today/);
+  await alice.after(() => carol.type('live'), /command-2: done.*› $/s);
+  expect(team.effects()).toEqual(['promote db-a']);
+  expect(alice.news).toContain('`bob` has refused this step');
+});

@@ -1,6 +1,6 @@
 // Commands that are not on the page run under its policy, go into its journal, and become a draft.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { RunValues } from '../../../../runner/authoring/import/run-values.ts';
 import { fence } from '../../cli/live-page.ts';
@@ -85,6 +85,30 @@ test('a journal becomes a draft that runs with other values, and that overwrites
   const { exitCode, stdout, stderr } = await runCli(folder, args);
   expect([exitCode, team.effects()], stdout + stderr).toEqual([0, ['kick db-a', 'kick db-z']]);
 });
+
+test('a folder of journals becomes drafts, and no journal is copied', async () => {
+  const team = await openTeam(look, { facts });
+  const folder = team.folders.alice;
+  await team.use('alice', [...guide, '--param', 'NODE=q4'], '!echo q4', 'q');
+  const typed = journalPath(folder);
+  await team.use('alice', [...guide, '--journal', '.runbook/journal/plain.txt'], 'q');
+  const { stdout, stderr } = await runCli(folder, ['import', '.runbook/journal', '--to', 'drafts']);
+  expect.soft(readdirSync(join(folder, 'drafts'))).toEqual([`_${basename(typed, '.jsonl')}.md`]);
+  expect.soft(stdout).toContain('left out  .runbook/journal/plain.txt');
+  expect(stderr).toContain('`command-1` still has `q4`, the value of `NODE`');
+});
+
+test.for(['rm -rf mydata', 'shred mydata', 'wipe'])(
+  'typed, `%s` has the class that it has as a step without a risk',
+  async (code) => {
+    const define = step('define', 'wipe() { shred /srv/mydata; }');
+    const team = await openTeam(define + step('same', code));
+    const alice = await team.start('alice', guide, '');
+    const [, ofStep] = /same {2}((?:mutating|destructive) \(.*?\))/.exec(alice.news) ?? [];
+    await alice.type(`!${code}`);
+    expect(alice.news).toContain(`command-1  ${ofStep}`);
+  },
+);
 
 test.for([
   ['ssh db-1 uptime', 'ssh "$NODE" uptime'],

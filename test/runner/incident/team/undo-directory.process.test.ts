@@ -1,0 +1,78 @@
+// The directory is part of the place to which a colleague's undo goes, whether a key or a file has brought the journal.
+import { copyFileSync, existsSync, mkdirSync, renameSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { fence } from '../../cli/live-page.ts';
+import { runCli } from '../../cli/run-cli.ts';
+import { journalPath } from '../guide/guide-page.ts';
+import { step } from '../guide/live-pages.ts';
+import { findHandOver, live, openTeam } from './team.ts';
+
+const change = (name: string, code: string, undo: string) =>
+  step(`${name} risk=mutating`, code) + fence('bash undo', undo);
+const flag = change('flag', 'touch flag', 'rm -f flag; echo "$PWD" >>"$EFFECTS"');
+const last = step('last risk=read-only', 'true');
+const guide = ['guide', ...live];
+
+/** Alice makes the change and quits. A shell begins in the folder of this process, which stands for each one's home. */
+async function handOver(way: string, body: string, target = {}) {
+  const team = await openTeam(body + last, { target });
+  const { alice, bob } = team.folders;
+  const first = process.cwd();
+  onTestFinished(() => process.chdir(first));
+  process.chdir(alice);
+  const key = findHandOver(await team.use('alice', guide, 'y', 'q'));
+  process.chdir(bob);
+  copyFileSync(join(alice, journalPath(alice)), join(bob, 'sent.jsonl'));
+  const undo = [...(way === 'key' ? key : [...guide, '--journal', 'sent.jsonl']), '--undo'];
+  const lockOut = () => renameSync(alice, join(bob, 'out-of-reach'));
+  return { team, alice, bob, undo, lockOut };
+}
+
+test.for(['key', 'file'])('with a %s, an undo goes to the directory of its change', async (way) => {
+  const { team, alice, undo } = await handOver(way, flag);
+  expect(existsSync(join(alice, 'flag'))).toBe(true);
+  expect(await team.use('bob', undo, 'y')).toContain(`in the directory ${alice}`);
+  expect(existsSync(join(alice, 'flag'))).toBe(false);
+});
+
+test.for(['key', 'file'])(
+  'with a %s, only `anyway` gets past a directory that the shell cannot enter',
+  async (way) => {
+    const { team, alice, bob, undo, lockOut } = await handOver(way, flag);
+    lockOut();
+    const person = await team.start('bob', undo);
+    expect(person.news.replaceAll('\n', ' ')).toContain(
+      `directory=${alice}, but this step would act with directory=${bob}`,
+    );
+    await person.type('y');
+    expect(team.effects()).toEqual([]);
+    for (const line of ['anyway', 'y']) await person.type(line);
+    expect(team.effects()).toEqual([bob]);
+    const path = way === 'key' ? journalPath(bob) : 'sent.jsonl';
+    expect((await runCli(bob, ['journal', path])).stdout).toContain(`directory=${alice}`);
+  },
+);
+
+test.for(['key', 'file'])(
+  'with a %s and no `shell`, the same folder of another checkout takes no further question',
+  async (way) => {
+    const inner = change('flag', 'mkdir etc; cd etc', 'echo "$PWD" >>"$EFFECTS"');
+    const { team, alice, bob, undo, lockOut } = await handOver(way, inner, { shell: undefined });
+    lockOut();
+    mkdirSync(join(bob, 'etc'));
+    const screen = await team.use('bob', undo, 'y');
+    expect(screen.replaceAll('\n', ' ')).toContain(`another checkout, in \`${alice}/etc\``);
+    expect(team.effects()).toEqual([join(bob, 'etc')]);
+  },
+);
+
+test('an undo that leaves a change in effect exits with 4, and names no value that it does not use', async () => {
+  const first = change('first', 'OLD=$((6*7))', 'echo "$OLD" >>"$EFFECTS"');
+  const team = await openTeam(first + change('second', 'true', 'true') + last);
+  await team.use('alice', guide, 'y', 'y', 'q');
+  const alice = await team.start('alice', [...guide, '--undo']);
+  expect.soft(alice.news).not.toContain('Lost with an earlier shell');
+  for (const line of ['s', 'It has to stay', 'y']) await alice.type(line);
+  expect([team.effects(), alice.program.exitCode?.()]).toEqual([['42'], 4]);
+});
