@@ -71,7 +71,7 @@ describe('a wrong config', () => {
     ['{ paths: [] }', 'key `paths` in `runbook.config.ts`, expected `path`'],
     [
       '{ colour: true }',
-      'key `colour` in `runbook.config.ts`, expected `path`, `env`, `passEnv`, `clients`, `folder`, `local`, `template`, `requiredKeys`, `reviewIntervalDays`, `secrets`, `alerts`, `rules`, `maxChangeLines`, `docs`, `site`, `drill`, `reuse`, `inputs`, `usage`, `pages`, `record`, `recordOutput`, `whatChanged`, `chat`, `defaultTarget` or `targets`',
+      'key `colour` in `runbook.config.ts`, expected `path`, `env`, `passEnv`, `clients`, `folder`, `local`, `template`, `requiredKeys`, `reviewIntervalDays`, `secrets`, `alerts`, `rules`, `maxChangeLines`, `docs`, `site`, `drill`, `reuse`, `inputs`, `usage`, `pages`, `record`, `recordOutput`, `whatChanged`, `chat`, `reportProblem`, `defaultTarget` or `targets`',
     ],
     ['{ path: 3 }', 'value of `path` in `runbook.config.ts`, expected array, received number'],
     [

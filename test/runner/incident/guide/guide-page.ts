@@ -1,6 +1,6 @@
 // The page that the guide's tests lead through, and the program on its screen.
 import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, parse } from 'node:path';
 import { openJournal } from '../../../../runner/incident/live/journal/file.ts';
 import type { Entry } from '../../../../runner/incident/log/entries.ts';
 import type { Journal } from '../../../../runner/incident/log/journal.ts';
@@ -121,8 +121,12 @@ export function steady(text: string): string {
     .replaceAll(/\d{8}T\d{6}Z/g, '20260105T031205Z');
 }
 
+/** Returns the first one. A second run in the same second gets `-2`, which would sort before the extension. */
 export function journalPath(cwd: string): string {
-  const [name = 'none'] = readdirSync(join(cwd, '.runbook/journal'));
+  const names = readdirSync(join(cwd, '.runbook/journal'));
+  const [name = 'none'] = names.toSorted((one, other) =>
+    parse(one).name < parse(other).name ? -1 : 1,
+  );
   return join('.runbook/journal', name);
 }
 
