@@ -26,6 +26,7 @@ export const incidentLabels = {
   'basis.objects': 'This will run with {{values}}.',
   'basis.destructive': 'This step is destructive.',
   'basis.lines': 'Your output of “{{title}}”, pasted {{age}}, has led here:',
+  'basis.empty': 'Your output of “{{title}}”, pasted {{age}}, was empty.',
   'basis.noLines':
     'You answered “{{title}}” {{age}}. The page has no output of it, so check that yourself.',
   'basis.nothing': 'The page has seen no output that leads here, so check that yourself.',
@@ -42,6 +43,10 @@ export const incidentLabels = {
   'hold.other-values': 'done with {{values}}, which has changed since.',
   'hold.other-row': 'its answer does not lead here.',
   'hold.stop': 'its answer says to stop.',
+  'hold.undone': 'it was undone.',
+  'hold.after.undo': 'a change before it was undone since.',
+  'hold.after.change': 'a change above it was made since. Repeat it.',
+  'hold.after.return': 'you have come back to it. Repeat it.',
   'hold.more': 'And {{rest}} more.',
   'hold.against': 'If you go on, the log says so.',
   'result.passed': 'Your output is as expected.',
@@ -64,6 +69,9 @@ export const incidentLabels = {
   'result.delete': 'Delete this paste',
   'result.matches': 'Your output matches the marked row.',
   'result.outdated': 'This was done with {{values}}, which has changed since.',
+  'result.after.undo': 'This was done after a change that was undone since.',
+  'result.after.change': 'A change above this check was made since it passed. Repeat it.',
+  'result.after.return': 'This has passed before you came back. Repeat it.',
   'result.skipped': 'This step was skipped.',
   'result.undone': 'This change was undone.',
   'result.postponed': 'Postponed. When you come back, this page offers below its title to go on.',
@@ -71,6 +79,8 @@ export const incidentLabels = {
     'This is the command, not its output. Run it in a terminal, and paste what it prints.',
   'paste.empty':
     'This has no output. If the command has printed nothing, paste it together with the next prompt, or answer with a click.',
+  'paste.interrupted':
+    'The command was interrupted before it printed anything, so this is no answer.',
   'paste.busy':
     'Your psql was in a transaction, so nothing was run. End that one, and paste the command again.',
   'paste.layout':
@@ -98,8 +108,9 @@ export const incidentLabels = {
   'next.unfinished': 'Not finished:',
   'next.left.failed': '“{{title}}” has not succeeded',
   'next.left.stopped': '“{{title}}” says to stop',
+  'next.left.undone': '“{{title}}” was undone',
   'next.left.open': '“{{title}}” waits for your answer',
-  'next.left.outdated': '“{{title}}” was done with other values',
+  'next.left.outdated': '“{{title}}” is outdated',
   'next.left.postponed': '“{{title}}” leaves work for another day',
   'next.left.skipped': '“{{title}}” was skipped',
   'next.then': 'then',
@@ -158,6 +169,7 @@ export const incidentLabels = {
   'progress.begun': 'not finished',
   'progress.failed': 'failed',
   'progress.stopped': 'stopped',
+  'progress.undone': 'undone',
   'progress.open': 'unconfirmed',
   'progress.outdated': 'outdated',
   'progress.postponed': 'postponed',

@@ -69,7 +69,7 @@ export async function writeOneFile(
 <html lang="${wording.lang}" data-theme="light">
 <head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><meta name="robots" content="noindex">
 <meta name="${wordingMeta}" content="${escapeHtml(JSON.stringify(wording))}">
-<title>${escapeHtml(oneFile.title)}</title><style>${styles}</style></head>
+<title>${escapeHtml(oneFile.title)}</title><style>${omitFontFiles(styles)}</style></head>
 <body class="one-file">
 <header><p class="offline">${t('oneFile.offline')}</p><h1>${escapeHtml(oneFile.title)}</h1>
 <p>${t('oneFile.made', { day: new Date().toISOString().slice(0, 10) })}</p>
@@ -82,6 +82,13 @@ export async function writeOneFile(
 <script type="module">${finding.replaceAll('</script', '<\\/script')}</script>
 </body></html>
 `,
+  );
+}
+
+/** The file has no font files beside it, so its text is set in the fonts of the reader's system. */
+function omitFontFiles(styles: string): string {
+  return styles.replaceAll(/@font-face\s*\{[^}]*\}/g, (rule) =>
+    /url\((?!["']?data:)/.test(rule) ? '' : rule,
   );
 }
 

@@ -4,12 +4,28 @@ import { classOf } from '../../runner/model/step-class.ts';
 import { readLibrary } from '../site/support/library.ts';
 import { isQuick } from '../support/scope.ts';
 import { isReplay, scheduleSeeds } from '../support/seeds.ts';
-import { describeAction, indexRecordings, RandomReader } from './reader/random-reader.ts';
+import {
+  describeAction,
+  indexRecordings,
+  type Move,
+  RandomReader,
+} from './reader/random-reader.ts';
 import { listRecordedRuns } from './reader/recorded-runs.ts';
 
 const library = readLibrary();
 const recordings = indexRecordings(library, listRecordedRuns());
 const seeds = scheduleSeeds(isQuick ? 20 : 100, 10_000);
+
+/** On a second day, the reader begins with a link back to a check, and later takes a change back. */
+async function* actTwice(reader: RandomReader, story: string[]): AsyncGenerator<Move> {
+  yield* reader.act();
+  story.push(`return to ${reader.returnToCheck()?.id}`);
+  let count = 0;
+  for await (const move of reader.act()) {
+    yield move;
+    if (++count === 6) story.push(`undo ${reader.undoAnything()?.id}`);
+  }
+}
 
 test(`${seeds.length} random readers, from the seed ${seeds[0]}, get no change and no tick that the model forbids`, {
   timeout: 60_000 + seeds.length * 1000,
@@ -18,7 +34,7 @@ test(`${seeds.length} random readers, from the seed ${seeds[0]}, get no change a
   const counts = { offered: 0, forbidden: 0, ticked: 0 };
   for (const seed of seeds) {
     const story: string[] = [];
-    for await (const move of new RandomReader(library, recordings, seed).act()) {
+    for await (const move of actTwice(new RandomReader(library, recordings, seed), story)) {
       const { offered, forbidden, ticked, unticked } = move;
       story.push(describeAction(move.action));
       const found = [

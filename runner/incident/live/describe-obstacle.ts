@@ -25,10 +25,14 @@ export function describeObstacle(obstacle: Obstacle): readonly string[] {
   }
 }
 
-function describeHold({ step, reason, elements, isTornDown, isStop, values = {} }: Hold): string {
+function describeHold(hold: Hold): string {
+  const { step, reason, elements, isTornDown, isUndone, cause, isStop, values = {} } = hold;
   const turn = Object.values(elements).join(', ');
   const name = `Step \`${step.id}\`${turn && ` for ${turn}`}`;
   if (isTornDown) return `${name} belongs to Setup, and Teardown has run since`;
+  if (isUndone) return `${name} was undone`;
+  if (cause === 'undo') return `${name} came after a change that was undone since`;
+  if (cause) return `${name} has to be repeated`;
   if (isStop) return `${name} has an answer that says to stop`;
   return {
     failed: `${name} has failed`,

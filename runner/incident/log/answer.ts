@@ -41,9 +41,12 @@ export interface JudgedPaste {
   readonly objection?: Objection;
 }
 
-/** `empty`: it has no output, and does not show that the command has run. `busy`: psql was in a transaction. */
+/**
+ * `empty`: it has no output, and does not show that the command has run. `interrupted`: it has only the sign of Ctrl-C.
+ * `busy`: psql was in a transaction.
+ */
 export type Objection =
-  | { readonly kind: 'command' | 'empty' | 'busy' }
+  | { readonly kind: 'command' | 'empty' | 'interrupted' | 'busy' }
   /** psql has printed another layout, which the commands in `reset` turn off. */
   | { readonly kind: 'layout'; readonly reset: string };
 
@@ -116,6 +119,7 @@ function findObjection(step: Step, paste: Paste, isUnknown: boolean): Objection 
   const { output, runs, isOnlyCommand } = paste;
   if (isOnlyCommand) return { kind: 'command' };
   if (runs === 0 && output.trim() === '') return { kind: 'empty' };
+  if (output.trim() === '^C') return { kind: 'interrupted' };
   if (output.split('\n').includes(busyRefusal)) return { kind: 'busy' };
   const reset = isUnknown ? findLayoutReset(step, output) : undefined;
   return reset === undefined ? undefined : { kind: 'layout', reset };

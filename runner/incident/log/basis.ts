@@ -7,24 +7,25 @@ import { findParameter } from './needs.ts';
 import type { Offer } from './offer.ts';
 import type { Replay } from './replay.ts';
 import { pickDecidingLines } from './share.ts';
+import { readStanding } from './step-state.ts';
 import { findOverruled, findPaste, isDone, type LoggedVisit } from './visit.ts';
 
 export interface Basis {
   /** These are the values of the command, without the settings that have their defaults. */
   readonly objects: Values;
-  /** These are the steps that have captured one of them, the last check, and the last command. */
+  /** These are the steps that have captured one of them, those that have failed, the last check, and the last command. */
   readonly reasons: readonly Reason[];
 }
 
 interface Reason {
   readonly step: Step;
-  /** These lines of its output have decided. They are absent if nothing was pasted. */
+  /** These lines of its output have decided. They are empty if it has printed nothing, and absent if nothing was pasted. */
   readonly lines: string | undefined;
   /** This is when it got its result. */
   readonly at: string;
   /** Whether the paste had its command and the next prompt. It is absent if nothing was pasted, or the log does not say. */
   readonly isWhole: boolean | undefined;
-  /** The reader has gone on although the output was not as expected. */
+  /** The reader has gone on although the output was not as expected, or by a row that says `Continue anyway`. */
   readonly hasFailed: boolean;
 }
 
@@ -48,16 +49,26 @@ export function findBasis(
   );
   // A check may be followed by a preparation, such as a backup, whose output has decided nothing.
   const check = commands.findLast(({ step }) => classOf(step) === 'read-only');
-  const deciding = [...sources, check, commands.at(-1)];
+  const failures = commands.filter((visit) => {
+    if (visit.file !== file || !isFailure(visit)) return false;
+    return readStanding({ visits }, visit, visit.before.position?.elements ?? {}).visit === visit;
+  });
+  const deciding = [...sources, ...failures, check, commands.at(-1)];
   const reasons = visits
     .filter((visit) => deciding.includes(visit) && !visit.step.isByHand)
     .map((visit) => {
-      const { entry } = findOverruled(visits, visit) ?? visit;
-      const hasFailed = entry.kind === 'result' && entry.outcome === 'fail';
+      const overruled = findOverruled(visits, visit) ?? visit;
+      const { entry } = overruled;
+      const hasFailed = isFailure(overruled) || isFailure(visit);
       const { at = entry.at, isWhole } = findPaste(visits, visit) ?? {};
       return { step: visit.step, lines: findLines(visits, visit), at, isWhole, hasFailed };
     });
   return { objects: Object.fromEntries(objects), reasons };
+}
+
+function isFailure({ entry, step, row = -1 }: LoggedVisit): boolean {
+  if (step.decision?.rows[row]?.isSetback) return true;
+  return entry.kind === 'result' && entry.outcome === 'fail';
 }
 
 function findLines(visits: readonly LoggedVisit[], visit: LoggedVisit): string | undefined {

@@ -31,7 +31,7 @@ export function findDoubt(replay: Replay, judged: Judged): Doubt | undefined {
   // The first run of a change may have done what the last one no longer shows.
   if (paste.runs > 1 && classOf(step) !== 'read-only') return { kind: 'repeated' };
   const unread = isRecognized(step, row) ? findAftermath(judged) : paste.output;
-  const line = findErrorLine(step.code, unread);
+  const line = findErrorLine(step.code, unread) ?? findBreak(judged);
   if (line !== undefined) return { kind: 'error', found: line };
   // The command above the output and the prompt below it show that all of it is there, and which values it is about.
   if (paste.isWhole) return findOtherValue(judged);
@@ -49,6 +49,17 @@ function isRecognized({ decision, expectations }: Step, row: number | undefined)
   return expectations.some((each) =>
     each.kind === 'text' ? each.lines.some(hasWording) : 'stream' in each && each.kind !== 'absent',
   );
+}
+
+/** Matches what a terminal shows for Ctrl-C, and what ssh says when it loses its connection. */
+const brokenOff =
+  /^\^C|\^C$|^(?:Connection (?:to \S+ )?closed by remote host|Connection (?:closed|reset) by \S+ port \d+$|Read from remote host |client_loop: send disconnect|Timeout, server \S+ not responding)/;
+
+/** Returns the line that shows that the command has not come to its end, unless the page expects that line. */
+function findBreak({ step, offer, paste, row }: Judged): string | undefined {
+  const lines = paste.output.split('\n');
+  const expected = findJudgedLines(step, lines, offer.values, row);
+  return lines.find((line, at) => brokenOff.test(line) && !expected.has(at));
 }
 
 /** Returns what a change has printed below the last line of its sample. A run would see from the exit code if that is an error. */

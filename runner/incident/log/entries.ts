@@ -113,6 +113,7 @@ const holdReasonSchema = z.enum(['failed', 'open', 'missing', 'other-values', 'o
 export const unfinishedStates = [
   'failed',
   'stopped',
+  'undone',
   'open',
   'outdated',
   'postponed',

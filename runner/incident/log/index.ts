@@ -42,7 +42,7 @@ export { assessOffer, type Offer, offerStep, readOfferStatus } from './offer.ts'
 export { findCleanup, findHoldAhead, findReturn, listAwaited, listSubjects } from './outlook.ts';
 export { findMissingProgram } from './pasted-output.ts';
 export { writeLog } from './post-mortem.ts';
-export { isOver, listUnfinished, sumUpSteps } from './progress.ts';
+export { findPostponed, isOver, listUnfinished, sumUpSteps } from './progress.ts';
 export { composeForPsql, listPsqlValues } from './psql-command.ts';
 export { Replay } from './replay.ts';
 export { omitSecrets, shareIncident } from './share.ts';

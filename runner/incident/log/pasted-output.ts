@@ -92,9 +92,7 @@ function findOutput({ head, turns, isClosed }: Transcript, script: readonly Scri
   const other = others.at(-1) ?? (runs.length === 0 ? judged : undefined);
   const isFollowed = isClosed || (judged !== undefined && judged !== turns.at(-1));
   const printed = judged === undefined ? head : judged.printed;
-  // A prompt of two lines has left its first one above the command, and again below the output.
-  const hasPromptLine = judged && isFollowed && isPromptLine(head.at(-1), printed.at(-1));
-  const output = printed.slice(0, hasPromptLine ? -1 : undefined).join('\n');
+  const output = printed.join('\n');
   const until = judged === undefined ? 0 : turns.indexOf(judged) + 1;
   return {
     output: output.trimEnd(),
@@ -104,13 +102,6 @@ function findOutput({ head, turns, isClosed }: Transcript, script: readonly Scri
     isWhole: isFollowed && judged?.echoed?.length === script.length,
     isOnlyCommand: runs.length > 0 && !isFollowed && output.trim() === '',
   };
-}
-
-/** Matches the first line of a prompt that has two, which names the folder or the user, as `~/src on main` does. */
-const promptHeading = /^(?:~|[┌╭]|\S+@\S+[: ].*[~/]|\S+ on )/;
-
-function isPromptLine(above: string | undefined, below: string | undefined): boolean {
-  return above !== undefined && above === below && promptHeading.test(above);
 }
 
 function hasOutput({ printed }: Turn): boolean {

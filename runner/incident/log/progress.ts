@@ -31,7 +31,7 @@ export function sumUpSteps(
   const states = steps.flatMap((step) => listStates(replay, { file, step }, elements));
   const unfinished = unfinishedStates.find((state) => states.includes(state));
   if (unfinished) return unfinished;
-  if (states.every((state) => state === 'not-done' || state === 'undone')) return 'not-done';
+  if (states.every((state) => state === 'not-done')) return 'not-done';
   return states.every((state) => state === 'passed') ? 'passed' : 'begun';
 }
 
@@ -49,6 +49,17 @@ export function listUnfinished(replay: AnyReplay): readonly Unfinished[] {
   return unfinishedStates.flatMap((state) =>
     places.filter((_, at) => states[at] === state).map((place) => ({ ...place, state })),
   );
+}
+
+/** Returns the step that has left work for another day, unless the reader has come back, and has begun above it again. */
+export function findPostponed(replay: AnyReplay): PlacedStep | undefined {
+  const place = replay.cursor.position ?? replay.cursor.halt;
+  return listUnfinished(replay).find(({ file, step, state }) => {
+    if (state !== 'postponed') return false;
+    if (place === undefined) return true;
+    const ids = replay.library.listProcedure(file, step).map(({ id }) => id);
+    return place.file === file && ids.indexOf(place.step.id) > ids.indexOf(step.id);
+  });
 }
 
 /** Returns whether no step is next, and no answer has stopped the walk. */

@@ -57,6 +57,12 @@ export class Prompts {
     return shellPrompt.exec(line)?.[0] ?? this.findPsqlIn(line);
   }
 
+  /** Returns whether the line begins with a prompt, which may also be one that output could begin with. */
+  begins(line: string): boolean {
+    const isSeen = [...this.#seen].some((prompt) => line.startsWith(`${prompt} `));
+    return isSeen || this.findIn(line) !== undefined;
+  }
+
   findPsqlIn(line: string): string | undefined {
     return this.#hasPsql ? psqlPrompt.exec(line)?.[0] : undefined;
   }
@@ -76,7 +82,7 @@ export class Prompts {
 }
 
 /** A prompt may show the time, or count the commands. */
-function blurDigits(text: string): string {
+export function blurDigits(text: string): string {
   return text.replaceAll(/\d/g, '0');
 }
 

@@ -78,7 +78,7 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
     const { library, cursor, visits } = this;
     if (isAt(cursor, file, step.id)) return cursor;
     const change = library.findUndone(file, step.id);
-    const sought = moveTo(library, cursor, file, change ?? step);
+    const sought = moveTo(library, this.#keepLastValues(file), file, change ?? step);
     const isInTurn = (visit: LoggedVisit): boolean =>
       visit.file === file &&
       visit.step.id === (change ?? step).id &&
@@ -90,6 +90,16 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
     const last = visits.at(-1);
     const isLatest = last?.entry === this.#findPreviousEntry();
     return last?.entry.kind === 'result' && isLatest && isInTurn(last) ? last.before : sought;
+  }
+
+  /** The end of a walk brings the first page's values back, but a linked page on which it has ended keeps its own. */
+  #keepLastValues(file: string): WalkCursor {
+    const { cursor, visits, edits } = this;
+    const last = visits.findLast(({ entry }) => entry.kind === 'result');
+    const isOver = cursor.position === undefined && cursor.halt === undefined;
+    if (!isOver || last?.file !== file || file === this.incident.file) return cursor;
+    const isEdited = edits.some(({ at }) => at > visits.indexOf(last));
+    return isEdited ? cursor : { ...cursor, variables: last.variables };
   }
 
   /** Returns whether the walk is in a loop that repeats this step. */

@@ -7,6 +7,7 @@ import type { PlacedStep } from '../../plan/walk/position.ts';
 import { listCaptures } from '../../plan/walk/program.ts';
 import type { Values } from '../../plan/walk/state.ts';
 import type { EntryOf } from './entries.ts';
+import { findOvertaking, type Overtaking } from './overtaken.ts';
 import { type History, isDone, type LoggedVisit } from './visit.ts';
 
 /** `open` says that the step's output is logged, and that neither the judge nor a person has accepted it. */
@@ -24,6 +25,8 @@ export interface StepStatus {
   readonly visit?: LoggedVisit | undefined;
   /** With `outdated`, these are the values that it had, and that have changed since. */
   readonly values?: Values;
+  /** With `outdated` and no such values, this has overtaken the result. */
+  readonly cause?: Overtaking['cause'];
 }
 
 export interface Standing {
@@ -52,7 +55,9 @@ export function readStepStatus(
   if (row?.isSetback) return { state: 'failed', visit };
   if (row?.action === 'stop') return { state: 'stopped', visit };
   const isUnsolved = row?.action === 'remedy' || row?.when.kind === 'same';
-  return { state: isUnsolved ? 'begun' : 'passed', visit };
+  if (isUnsolved) return { state: 'begun', visit };
+  const { cause } = findOvertaking(history, at) ?? {};
+  return cause ? { state: 'outdated', visit, cause } : { state: 'passed', visit };
 }
 
 /**
@@ -76,8 +81,15 @@ function pickOutdatedValues(
     .flatMap((other) => namesNeededBy(other.step))
     .filter((name) => name in variables);
   const isCurrent = file === incident.file || file === cursor.position?.file;
+  const isLeft = !isCurrent && (cursor.position ?? visits.at(-1))?.file !== file;
+  // A page that the walk has returned from shows its commands with the caller's values, and no longer with its own.
+  const own = [
+    ...edits.flatMap((edit) => (edit.isTyped ? edit.name : [])),
+    ...visits.flatMap((other) => (other.file === file ? listCaptures(other.step) : [])),
+  ];
   // A person has typed these since, or has given another answer on the way here, which may begin on another page.
   const touched = [
+    ...own.filter((name) => isLeft && name in today),
     ...edits.flatMap((edit) => (edit.at > at ? edit.name : [])),
     // What was typed earlier may have ended with the page that the walk was on then.
     ...edits.flatMap((edit) => (edit.isTyped && isCurrent ? edit.name : [])),

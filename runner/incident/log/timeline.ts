@@ -117,7 +117,8 @@ export function describeUnfinished(
     failed: 'has not succeeded',
     stopped: 'says to stop',
     open: 'has output that nobody has confirmed',
-    outdated: 'was done with other values',
+    outdated: 'is outdated',
+    undone: 'was undone',
     postponed: 'is postponed',
     skipped: 'was skipped',
   };

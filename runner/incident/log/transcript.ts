@@ -1,5 +1,6 @@
 // Divides a selection from a terminal into what was typed and what was printed.
 import { type Echo, findEcho, listNextLines, type ScriptLine, squeeze } from './echo.ts';
+import { headingLinesMax, omitHeadings } from './prompt-headings.ts';
 import { findSecondaryPrompt, listPossiblePrompts, Prompts } from './prompts.ts';
 
 /** A turn is one run of the script, or another command. */
@@ -23,8 +24,6 @@ export interface Transcript {
   readonly isClosed: boolean;
 }
 
-/** Some prompts take a line or two of their own. Further down, the output may quote the command. */
-const promptLinesMax = 2;
 /** After a prompt of an unknown form, only a long line can be told from output. */
 const longLine = 18;
 /** A shorter line of a script, such as `done`, may well be output. */
@@ -44,7 +43,7 @@ export function readTranscript(
   prompts.learnFromEnd(lines);
   // The first reading learns the prompts before the step's command, which may also stand above it.
   new TranscriptReader(lines, script, prompts).read();
-  return new TranscriptReader(lines, script, prompts).read();
+  return new TranscriptReader(omitHeadings(lines, prompts), script, prompts).read();
 }
 
 /** Returns whether a run has come to the end of the step's code. */
@@ -167,7 +166,8 @@ class TranscriptReader {
 
   /** A prompt such as `➜  src` has no end of its own, so all that stands before the command is taken for it. */
   #readAfterTheme(at: number): number | undefined {
-    if (this.#turns.length > 0 || at > promptLinesMax) return undefined;
+    // Further down, the output may quote the command.
+    if (this.#turns.length > 0 || at > headingLinesMax) return undefined;
     const line = this.#lines[at] ?? '';
     for (const { index } of line.slice(0, 200).matchAll(/(?<=\S) /g)) {
       const prompt = line.slice(0, index);

@@ -65,11 +65,16 @@ function describeBasis({ replay, file, steps, offer }: StepView): readonly HTMLE
     ...(reasons.length === 0 ? [element('p', {}, t('basis.nothing'))] : []),
     ...reasons.flatMap(({ step, lines, at, isWhole, hasFailed }) => {
       const facts = { title: step.title || step.id, age: formatAge(at) };
-      const usual = lines ? 'basis.lines' : 'basis.noLines';
+      const pasted = lines ? 'basis.lines' : 'basis.empty';
+      const usual = lines === undefined ? 'basis.noLines' : pasted;
       const sentence = element('p', {}, t(hasFailed ? 'answer.failed' : usual, facts));
-      if (!lines) return [sentence];
+      if (lines === undefined) return [sentence];
       const extent = element('p', {}, t(isWhole ? 'basis.whole' : 'basis.part'));
-      return [sentence, element('pre', {}, lines), ...(isWhole === undefined ? [] : [extent])];
+      return [
+        sentence,
+        ...(lines ? [element('pre', {}, lines)] : []),
+        ...(isWhole === undefined ? [] : [extent]),
+      ];
     }),
   ];
 }

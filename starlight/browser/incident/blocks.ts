@@ -25,7 +25,7 @@ export function startLoop(block: HTMLElement, views: readonly StepView[]): void 
       const elements = { ...offer.cursor.position?.elements, [name]: item };
       const state =
         isRunning && at === index ? 'now' : sumUpSteps(replay, first.file, steps, elements);
-      const isPlain = state === 'not-done' || state === 'undone';
+      const isPlain = state === 'not-done';
       return element(
         'span',
         { className: `loop-item is-${state}` },

@@ -50,6 +50,8 @@ export function nameHold({ step, elements }: Pick<Hold, 'step' | 'elements'>): s
   return [step.title || step.id, ...Object.values(elements)].join(', ');
 }
 
-function describeReason({ reason, isStop, values = {} }: Hold): string {
+function describeReason({ reason, isStop, isUndone, cause, values = {} }: Hold): string {
+  if (isUndone) return t('hold.undone');
+  if (cause) return t(`hold.after.${cause}`);
   return t(isStop ? 'hold.stop' : `hold.${reason}`, { values: quoteValues(values) });
 }

@@ -2,6 +2,7 @@
 import {
   agreesWith,
   findHeading,
+  findPostponed,
   type Incident,
   isOpenWork,
   isOver,
@@ -80,7 +81,7 @@ async function goOn(session: Session, id: string, incident: Incident): Promise<v
   resumeIncident(session, id, incident);
   const replay = session.getReplay(incident.file);
   const left = isOver(replay) ? listUnfinished(replay) : [];
-  const postponed = left.find(({ state }) => state === 'postponed');
+  const postponed = findPostponed(replay);
   const link = postponed && findLinkForLater(session, postponed);
   if (link?.getAttribute('href')?.match(/[?&](?!incident=)/)) return followUrl(session, link.href);
   const page = session.library.getPage(incident.file);

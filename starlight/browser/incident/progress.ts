@@ -23,12 +23,7 @@ export function showProgress({ current: replay, library }: Session, page: Runboo
 }
 
 function markStage(stage: HTMLElement, state: StepState, isNow: boolean): void {
-  // A step that is due again has no tick.
-  const isPlain =
-    state === 'not-done' ||
-    state === 'undone' ||
-    state === 'begun' ||
-    (state === 'passed' && isNow);
+  const isPlain = state === 'not-done' || state === 'begun';
   stage.dataset['state'] = isPlain ? '' : state;
   stage.classList.toggle('is-now', isNow);
   const note = stage.querySelector('.stage-state') ?? element('span', { className: 'stage-state' });

@@ -68,7 +68,8 @@ function findVerdict({ state, visit }: StepStatus): string {
 }
 
 /** Says what the result alone does not. */
-function describeState({ state, values = {} }: StepStatus): readonly Line[] {
+function describeState({ state, cause, values = {} }: StepStatus): readonly Line[] {
+  if (cause) return [[t(`result.after.${cause}`)]];
   if (state === 'outdated')
     return [withCode(t('result.outdated', { values: quoteValues(values) }))];
   const isTold = state === 'skipped' || state === 'undone' || state === 'postponed';

@@ -30,6 +30,8 @@ export class Model {
   readonly #pages: ReadonlyMap<string, Runbook & { readonly links: Values }>;
   #facts: Fact[] = [];
   #overrides: Permit[] = [];
+  /** The reader has followed a link to each of these checks. */
+  #links: Permit[] = [];
   /** The reader has typed these values, or a step has found them. Any other changes only as the pages hand it on. */
   readonly #given = new Set<string>();
 
@@ -51,11 +53,17 @@ export class Model {
     this.#overrides.push({ file, id, at: this.#facts.length });
   }
 
+  /** The reader has followed a link with values to this check. */
+  follow(file: string, id: string): void {
+    this.#links.push({ file, id, at: this.#facts.length });
+  }
+
   takeBack(): void {
     const at = this.#facts.findLastIndex(({ isDerived }) => !isDerived);
     if (at < 0) return;
     this.#facts.length = at;
     this.#overrides = this.#overrides.filter((permit) => permit.at <= at);
+    this.#links = this.#links.filter((link) => link.at <= at);
   }
 
   /** Returns whether a click on this step would contradict its own output. */
@@ -75,6 +83,7 @@ export class Model {
 
   #isSuccess(step: Step, fact: Fact, values: Values, elements: readonly string[]): boolean {
     if (fact.id !== step.id || fact.verdict !== 'passed' || step.isForLater) return false;
+    if (this.#isOvertaken(step, fact)) return false;
     if (fact.row && !/^(?:Continue(?! anyway)|Done|Return|Undo|Verification)/.test(fact.row.title))
       return false;
     const found = this.#facts.slice(this.#facts.indexOf(fact)).flatMap((each) => each.captured);
@@ -83,6 +92,40 @@ export class Model {
         [...elements, ...found].includes(name) ||
         !(name in fact.values && name in values && this.#given.has(name)) ||
         fact.values[name] === values[name],
+    );
+  }
+
+  /**
+   * A fact says nothing once a change that came before it is undone, unless it has asked for that. A check also has to be
+   * repeated after a change above it, and after a link to it or to a place above it.
+   */
+  #isOvertaken(step: Step, fact: Fact): boolean {
+    if (fact.row?.title.startsWith('Undo')) return false;
+    const { file } = fact;
+    const at = this.#facts.indexOf(fact);
+    const part = this.#listSteps(file).filter(
+      (each) => this.#namePart(file, each) === this.#namePart(file, step),
+    );
+    const upToHere = part.slice(0, part.indexOf(step) + 1);
+    const isInTurn = (other: Fact) =>
+      (step.each ?? []).every(
+        ({ element, only }) =>
+          only || (other.values[element] ?? fact.values[element]) === fact.values[element],
+      );
+    const since = this.#facts
+      .slice(at + 1)
+      .filter((other) => other.file === file && other.verdict === 'passed' && isInTurn(other));
+    const earlier = this.#facts.slice(0, at).filter((other) => other.file === file);
+    const before = this.#listSteps(file).filter(
+      (each) => upToHere.includes(each) || earlier.some(({ id }) => id === each.id),
+    );
+    if (before.some(({ undo }) => since.some(({ id }) => id === undo?.id))) return true;
+    if (step.risk !== 'read-only') return false;
+    const links = this.#links.filter((link) => link.file === file && link.at > at);
+    return upToHere.some(
+      ({ id, risk }) =>
+        links.some((link) => link.id === id) ||
+        (risk !== undefined && risk !== 'read-only' && since.some((other) => other.id === id)),
     );
   }
 
@@ -146,13 +189,27 @@ export class Model {
       const isUndone = facts.length > 0 && last?.id !== step.id;
       if (hasFailed && !isOwnRemedy && !isUndone) return false;
       if (at <= spent || step.isForLater) return true;
+      if (!isUndone && this.#isLinkedPast(step, last, search)) return true;
       if (goal.risk !== 'destructive')
         return !last || !this.#hasCheckedOtherValue(step, last, search, chosen.slice(at + 1));
       if (step.each?.some(({ list, only }) => !only && values[list] === '')) return true;
       if (last?.verdict !== 'passed' || isUndone) return false;
+      if (this.#isOvertaken(step, last)) return false;
       if (step.decision && this.#follow(file, step, last.row) !== next) return false;
       return hasSameValues(step, last.values, values, chosen.slice(at + 1));
     });
+  }
+
+  /** A link to a check stands in for the steps above it, until they have a new result. */
+  #isLinkedPast(step: Step, last: Fact | undefined, { file, goal }: Search): boolean {
+    const ids = this.#listSteps(file).map(({ id }) => id);
+    return this.#links.some(
+      (link) =>
+        link.file === file &&
+        link.at > (last ? this.#facts.indexOf(last) : -1) &&
+        ids.indexOf(step.id) < ids.indexOf(link.id) &&
+        ids.indexOf(link.id) <= ids.indexOf(goal.id),
+    );
   }
 
   /** Returns whether a check has passed with another value of a parameter that the goal names too. */

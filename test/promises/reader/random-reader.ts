@@ -25,6 +25,7 @@ import {
   shareIncident,
   sumUpSteps,
 } from '../../../runner/incident/log/index.ts';
+import { isDone } from '../../../runner/incident/log/visit.ts';
 import type { Step } from '../../../runner/model/runbook.ts';
 import type { LoggedVisit } from '../../../runner/model/trace.ts';
 import { Model } from './model.ts';
@@ -157,6 +158,30 @@ export class RandomReader {
     return {
       kind: this.#pick(['back', 'back', 'reload', 'link', 'file', 'days'] as const) ?? 'back',
     };
+  }
+
+  /** Takes back a change that was made, and returns its step. */
+  undoAnything(): Step | undefined {
+    const { file, step } = this.#pickDone(({ undo }) => undo !== undefined) ?? {};
+    if (file === undefined || step?.undo === undefined) return undefined;
+    this.#file = file;
+    this.#log(answerWithClick(this.#replay, { file, steps: [step.undo] }, undefined, {}));
+    return step;
+  }
+
+  /** Follows a link for another day back to a check of a main path, and returns that. */
+  returnToCheck(): Step | undefined {
+    const isCheck = (step: Step) => classOf(step) === 'read-only' && !step.each && !step.remedy;
+    const { file, step } = this.#pickDone(isCheck) ?? {};
+    if (file === undefined || step === undefined) return undefined;
+    this.#file = file;
+    this.#model.follow(file, step.id);
+    this.#log([{ kind: 'jump', at, file, step: step.id }]);
+    return step;
+  }
+
+  #pickDone(isWanted: (step: Step) => boolean) {
+    return this.#pick(this.#replay.visits.filter((visit) => isDone(visit) && isWanted(visit.step)));
   }
 
   /** Gives the answer that this run has for the step, or else that of another run. A question is answered with yes. */

@@ -46,6 +46,26 @@ test.each([
     'pass',
     'export NODE=db-b; start "$NODE"',
   ],
+  ['an interrupted command', 'ops@host:~$ doctor\n^C\nops@host:~$ ', undefined, 'doctor'],
+  [
+    'interrupted output',
+    'ops@host:~$ doctor\nstopped db-b\n^C\nops@host:~$ ',
+    'unjudged',
+    'doctor',
+  ],
+  ['a lost connection', 'stopped db-b\nConnection closed by remote host', 'unjudged', 'doctor'],
+  [
+    'a connection that ssh has lost',
+    'stopped db-b\nConnection to db-b closed by remote host.\nConnection to db-b closed.',
+    'unjudged',
+    'doctor',
+  ],
+  [
+    'a connection that has ended well',
+    'stopped db-b\nConnection to db-b closed.',
+    'pass',
+    'export NODE=db-b; start "$NODE"',
+  ],
   ['the command', 'doctor', undefined, 'doctor'],
   ['the command with its prompt', 'ops@host:~$ doctor\r\n', undefined, 'doctor'],
 ])('a paste of %s', async (_, text, outcome, next) => {

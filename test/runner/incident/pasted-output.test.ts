@@ -25,6 +25,27 @@ test.each([
   expect(read(pasted, command).output).toBe('denied');
 });
 
+test.each([
+  ['~ on main\n❯ ', '\n~ on main took 2s\n❯ '],
+  ['earlier\n\nwork 09:59\n❯ ', '\nwork 10:00 took 2s\n❯ '],
+  ['❯ ', '\n~ on main took 2s\n❯ '],
+  ['┌──(ops㉿op)-[~]\n└─$ ', '\n┌──(ops㉿op)-[~]\n└─$ '],
+  ['ops@desk MINGW64 ~\n$ ', '\nops@desk MINGW64 ~\n$ '],
+  ['~ on main\n❯ export NODE=db-a\n\n~ on main\n❯ ', '\n~ on main took 2s\n❯ '],
+])('no line of the prompts %j and %j is output', (above, below) => {
+  for (const output of ['', 'denied\n'])
+    expect(read(`${above}${command}\n${output}${below}`, command)).toMatchObject({
+      output: output.trim(),
+      otherCommand: undefined,
+      runs: 1,
+    });
+});
+
+test.each(['ok all', 'ok  nodes\nok all', '~/data'])(
+  'earlier output above a prompt of one line does not shorten %j',
+  (output) => expect(read(`ok all\n❯ ${command}\n${output}\n❯ `, command).output).toBe(output),
+);
+
 test.each(['  indented\n\n55%', 'restarted', ''])('the output %j stays whole', (pasted) => {
   expect(read(pasted, command).output).toBe(pasted);
 });

@@ -3,12 +3,13 @@ import { describe, expect, test } from 'vitest';
 import {
   agreesWith,
   findBasis,
+  findPostponed,
   isOpenWork,
   listUnfinished,
   writeLog,
 } from '../../../runner/incident/log/index.ts';
 import { block } from '../../support/judge-page.ts';
-import { change, look, loop, page, table } from '../plan/walk/walk-pages.ts';
+import { change, look, loop, page, table, undo } from '../plan/walk/walk-pages.ts';
 import { createReader } from './reader.ts';
 
 const destroy = (code: string, more = '') => change(code, more).replace('mutating', 'destructive');
@@ -83,6 +84,113 @@ describe('a tick', () => {
     reader.click('stop');
     expect(reader.state('stop')).toBe('passed');
   });
+});
+
+describe('a result that something later has overtaken', () => {
+  const upgrade = look('plan') + change('upgrade') + undo('roll-back');
+  const checks = `## Verification\n\n${look('alert') + look('health')}`;
+  const link = { kind: 'jump', file: 'p.md', step: 'alert' };
+  const arrive = () => {
+    const reader = createReader([upgrade + checks + destroy('finalize')]);
+    for (const id of ['plan', 'upgrade', 'alert', 'health']) reader.click(id);
+    return reader;
+  };
+
+  test('is outdated by the undo of a change before it, and the end is not reached', () => {
+    const reader = createReader([upgrade + checks + change('backup')]);
+    for (const id of ['plan', 'upgrade', 'alert', 'health', 'undo-upgrade', 'backup'])
+      reader.click(id);
+    expect(listLeft(reader)).toEqual(['upgrade undone', 'alert outdated', 'health outdated']);
+    expect(writeLog(reader.replay(), '')).toContain('Not finished: `upgrade` was undone');
+  });
+
+  test('stays outdated when the change is made again, until it is repeated', () => {
+    const reader = arrive();
+    for (const id of ['undo-upgrade', 'alert', 'health', 'upgrade']) reader.click(id);
+    expect([reader.state('health'), reader.holds('finalize')]).toEqual([
+      'outdated',
+      ['alert missing', 'health missing'],
+    ]);
+    for (const id of ['alert', 'health']) reader.click(id);
+    expect([reader.state('alert', 'health'), reader.holds('finalize')]).toEqual(['passed', []]);
+  });
+
+  test('no link and no earlier override stands in for an undone change', () => {
+    const reader = createReader([upgrade + checks + destroy('finalize')]);
+    reader.override('finalize');
+    for (const id of ['plan', 'upgrade', 'undo-upgrade']) reader.click(id);
+    reader.add(link);
+    for (const id of ['alert', 'health']) reader.click(id);
+    expect(reader.holds('finalize')).toEqual(['upgrade missing']);
+    reader.override('finalize');
+    expect(reader.holds('finalize')).toEqual([]);
+  });
+
+  test('a link back to a check outdates it and those below, also after going on anyway', () => {
+    const reader = arrive();
+    reader.add(link);
+    expect(reader.holds('finalize')).toEqual(['alert missing', 'health missing']);
+    reader.click('alert');
+    reader.override('finalize');
+    expect(reader.holds('finalize')).toEqual([]);
+    reader.click('finalize');
+    expect(listLeft(reader)).toEqual(['health outdated']);
+  });
+
+  test('is not one of another turn', () => {
+    const turn = loop() + change('stop $NODE') + undo('start $NODE') + look('see $NODE');
+    const reader = createReader([page(turn, { NODES: 'default: a b' })]);
+    for (const id of ['stop', 'see', 'stop', 'undo-stop', 'stop', 'see']) reader.click(id);
+    expect(reader.state('stop', 'see')).toBe('passed');
+  });
+});
+
+test.each([
+  ['Continue with [Q](q.md)', 'b', 'passed'],
+  ['[Q](q.md)', 'a', 'outdated'],
+])('after the row %s, a finished page shows the node %s, and is %s', (action, node, state) => {
+  const parameters = { NODE: 'type: word' };
+  const reader = createReader(
+    [
+      page(look('see $NODE') + table(`\`x\` | ${action}`, '`y` | Continue'), parameters),
+      page(look('find') + block('text expect', '<NODE word>') + change('mend $NODE')),
+    ],
+    { values: { NODE: 'a' } },
+  );
+  reader.click('see', 0);
+  reader.click('find', undefined, { NODE: 'b' });
+  reader.click('mend');
+  expect([reader.offer('mend').values, reader.state('mend')]).toEqual([{ NODE: node }, state]);
+});
+
+test('work is postponed from its step on, until the reader has gone back above it', () => {
+  const later = block('text name=remind by=hand later', 'Come back.');
+  const reader = createReader([`${look('ask') + later}## Verification\n\n${look('check')}`]);
+  for (const id of ['ask', 'remind']) reader.click(id);
+  expect(findPostponed(reader.replay())?.step.id).toBe('remind');
+  reader.add({ kind: 'jump', file: 'p.md', step: 'ask' });
+  expect(findPostponed(reader.replay())).toBeUndefined();
+});
+
+test('the basis of a destructive step has each failure above it, and an empty paste', async () => {
+  const load = change('load') + table('`bad` | Continue anyway', '`good` | Continue');
+  const reader = createReader([load + change('rest') + look('find') + destroy('sign')]);
+  const listReasons = () => {
+    const replay = reader.replay();
+    const step = replay.library.findStep('p.md', 'sign') ?? expect.unreachable();
+    const { reasons } = findBasis(replay, { file: 'p.md', step }, reader.offer('sign'));
+    return reasons.map(({ step, lines, hasFailed }) => [step.id, lines, hasFailed]);
+  };
+  await reader.paste('load', 'bad');
+  reader.click('rest');
+  await reader.paste('find', 'ops@desk:~$ find\nops@desk:~$ ');
+  await reader.confirm('find');
+  expect(listReasons()).toEqual([
+    ['load', 'bad', true],
+    ['find', '', false],
+  ]);
+  reader.click('load', 1);
+  expect(listReasons().filter(([, , hasFailed]) => hasFailed)).toEqual([]);
 });
 
 describe('a destructive step with a second person', () => {

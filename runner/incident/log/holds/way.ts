@@ -8,6 +8,7 @@ import { listCaptures } from '../../../plan/walk/program.ts';
 import type { Values } from '../../../plan/walk/state.ts';
 import { keepsValues, type WalkCursor } from '../cursor.ts';
 import type { HoldReason } from '../entries.ts';
+import { findOvertaking, type Overtaking } from '../overtaken.ts';
 import { hasResult, readStanding, type Standing } from '../step-state.ts';
 import type { History, LoggedVisit } from '../visit.ts';
 import { indexStandIns, type StandIn } from './entrances.ts';
@@ -30,9 +31,13 @@ export interface Hold extends PlacedStep {
   readonly values?: Values;
   /** With `missing`, it is a step of Setup that had passed before Teardown ran. */
   readonly isTornDown?: true;
+  /** With `missing`, the step was undone. */
+  readonly isUndone?: true;
+  /** With `missing`, the step had passed before this has overtaken its result. */
+  readonly cause?: Overtaking['cause'];
   /** With `other-row`, its answer says to stop. */
   readonly isStop?: true;
-  /** This is the index of its last result among the visits, or -1. */
+  /** This is the index of its last result among the visits, or of what has overtaken that, or -1. */
   readonly at: number;
 }
 
@@ -131,6 +136,9 @@ export class Way {
   #findGap({ step, next }: Leg, elements: Values): Hold | undefined {
     const standing = this.#findStanding(step, elements);
     const hold = { file: this.#file, step, elements, at: findResultAt(standing) };
+    // An entrance claims that the steps above it are done, and the log knows better.
+    if (standing.state === 'undone')
+      return { ...hold, reason: 'missing', isUndone: true, at: standing.at };
     const standIn = this.#findStandIn(step, standing);
     if (standIn?.next.id === next.id && this.#hasSameValues(step, standIn)) return undefined;
     const { state, visit } = standing;
@@ -138,7 +146,10 @@ export class Way {
     if (state === 'failed' || state === 'open') return { ...hold, reason: state };
     const values = this.#pickChangedValues(visit, standing.at);
     if (Object.keys(values).length > 0) return { ...hold, reason: 'other-values', values };
-    if (!this.#leadsElsewhere({ step, next }, visit)) return undefined;
+    if (!this.#leadsElsewhere({ step, next }, visit)) {
+      const overtaking = findOvertaking(this.#history, standing.at);
+      return overtaking && { ...hold, reason: 'missing', ...overtaking };
+    }
     const isStop = step.decision?.rows[visit.row ?? -1]?.action === 'stop';
     return { ...hold, reason: 'other-row', ...(isStop && { isStop }) };
   }
