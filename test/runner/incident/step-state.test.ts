@@ -153,13 +153,13 @@ test.each([
   const reader = createReader(
     [
       page(look('see $NODE') + table(`\`x\` | ${action}`, '`y` | Continue'), parameters),
-      page(look('find') + block('text expect', '<NODE word>') + change('mend $NODE')),
+      page(look('find') + block('text expect', '<NODE word>') + change('mend $NODE') + look('check')),
     ],
     { values: { NODE: 'a' } },
   );
   reader.click('see', 0);
   reader.click('find', undefined, { NODE: 'b' });
-  reader.click('mend');
+  for (const id of ['mend', 'check']) reader.click(id);
   expect([reader.offer('mend').values, reader.state('mend')]).toEqual([{ NODE: node }, state]);
 });
 
