@@ -52,7 +52,7 @@ async function expectSearch(page: Page): Promise<void> {
 // for this one. It does not do that for counts and lists.
 test('the file with all runbooks works on its own', async ({ page }) => {
   await page.goto(`file://${project}/dist/runbooks.html`);
-  expect(await page.locator('head style').first().textContent()).not.toMatch(/url\(["']?\//);
+  expect(await page.locator('head style').first().textContent()).not.toContain('.woff2');
   await page.getByLabel('Search by alert, symptom or title').fill('EngramNodeDown');
   await page.getByRole('link', { name: 'Handle an unplanned node failure' }).first().click();
   await expect(page.locator('#cluster-management-unplanned-node-failure')).toBeInViewport();
