@@ -153,7 +153,9 @@ test.each([
   const reader = createReader(
     [
       page(look('see $NODE') + table(`\`x\` | ${action}`, '`y` | Continue'), parameters),
-      page(look('find') + block('text expect', '<NODE word>') + change('mend $NODE') + look('check')),
+      page(
+        look('find') + block('text expect', '<NODE word>') + change('mend $NODE') + look('check'),
+      ),
     ],
     { values: { NODE: 'a' } },
   );
