@@ -84,6 +84,8 @@ test('after the end of one procedure, a link to another begins a new log', async
   await page.getByRole('button', { name: 'Done: read-memory' }).click();
   await expect(operator.bar).toContainText(/Not finished: .* was skipped/);
   await page.locator('main a[href*="declare-a-cluster-ready/?incident"]').click();
+  await page.waitForURL(/declare-a-cluster-ready/);
+  await expect(page.getByText('Continue an incident')).toBeVisible();
   await page.locator('#step-list-nodes .copy button').click();
   await expect(operator.bar).toContainText('Declare a cluster ready');
   expect(await operator.readLog()).not.toContain('read-memory');

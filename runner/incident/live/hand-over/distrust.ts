@@ -42,18 +42,30 @@ export class Distrust {
 
   /** Returns what may be kept of each entry. */
   filter(entries: readonly Entry[]): readonly Entry[] {
-    return entries.flatMap((entry): Entry | [] => {
-      if (entry.kind === 'command') return { ...entry, isFetched: true };
-      if (entry.kind === 'output') return { ...entry, directory: undefined };
-      if (entry.kind === 'close') return { ...entry, secrets: undefined };
-      if (entry.kind === 'value') return this.#declared.has(entry.name) ? entry : [];
-      if (entry.kind === 'copy') return { ...entry, ...this.#filterStep(entry) };
-      if (entry.kind !== 'result') return entry;
-      const step = this.#pages.findStep(entry.file ?? '', entry.step);
-      const captured = pick(entry.captured, (name, value) => couldCapture(step, name, value));
-      const shell = this.#filterShell(entry, step);
-      return { ...entry, ...this.#filterStep(entry), captured, shell };
-    });
+    return entries.flatMap((entry) => this.#filterEntry(entry));
+  }
+
+  #filterEntry(entry: Entry): Entry | [] {
+    switch (entry.kind) {
+      case 'command':
+        return { ...entry, isFetched: true };
+      case 'output':
+        return { ...entry, directory: undefined };
+      case 'close':
+        return { ...entry, secrets: undefined };
+      case 'value':
+        return this.#declared.has(entry.name) ? entry : [];
+      case 'copy':
+        return { ...entry, ...this.#filterStep(entry) };
+      case 'result': {
+        const step = this.#pages.findStep(entry.file ?? '', entry.step);
+        const captured = pick(entry.captured, (name, value) => couldCapture(step, name, value));
+        const shell = this.#filterShell(entry, step);
+        return { ...entry, ...this.#filterStep(entry), captured, shell };
+      }
+      default:
+        return entry;
+    }
   }
 
   #filterStep({ each, change }: EntryOf<'copy' | 'result'>) {

@@ -51,7 +51,9 @@ test.for([`${route}/disk-ful`, `${host}/disks/`, `${host}/disk/#fixes`, `${host}
 test('a key of the query is a warning unless it fills a parameter', async () => {
   const node = 'parameters: { NODE: { description: A node., example: a, label: node } }';
   const text = page('', `alerts: [DiskFull], ${node}`);
-  const linkWith = (key) => ({ DiskFull: `${host}/disk/?${key}={{ $labels.node | urlquery }}#fix` });
+  const linkWith = (key) => ({
+    DiskFull: `${host}/disk/?${key}={{ $labels.node | urlquery }}#fix`,
+  });
   expect(await check(linkWith('node'), text)).toEqual([]);
   expect(await check(linkWith('nodes'), text)).toMatchObject([
     { code: 'check/alert-query', severity: 'warning' },
