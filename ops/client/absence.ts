@@ -1,5 +1,5 @@
 // Gives up early on a host that is away: the other nodes have lost its node, and it neither accepts nor refuses a
-// connection. A slow host is never taken for one, because its kernel answers at once. Only commands that change nothing
+// connection. A busy host is never taken for one, because its kernel answers at once. Only commands that change nothing
 // do this, so the guards of a change wait in full.
 import { setTimeout as pause } from 'node:timers/promises';
 import { type ConnectionWatch, setConnectionWatch } from './http.ts';
@@ -138,11 +138,15 @@ async function findLostMember(
 ): Promise<ListedMember | undefined> {
   const rows = views.flat();
   const lost = rows.filter(
-    ({ id, url }) =>
-      URL.canParse(url) && !rows.some((other) => other.id === id && other.state === 'alive'),
+    ({ id, url }) => URL.canParse(url) && rows.every((other) => other.id !== id || isLost(other)),
   );
   for (const member of lost) if (await isAt(member, new URL(origin))) return member;
   return undefined;
+}
+
+/** A node behind a slow link is a suspect again and again. */
+function isLost({ state }: ListedMember): boolean {
+  return state === 'dead' || state === 'left';
 }
 
 async function isAt({ id, url }: ListedMember, asked: URL): Promise<boolean> {

@@ -65,12 +65,15 @@ describe('over HTTP', needs('Linux', process.platform === 'linux'), () => {
     expect(sockets.filter(({ destroyed }) => !destroyed).length).toBe(0);
   });
 
-  test('it gets the whole time if one node still hears from it', async () => {
-    const url = await startAbsentHost();
-    using watch = new AbsenceWatch();
-    for (const state of ['dead', 'alive']) watch.noteMembers([{ id: 'db-b', url, state }]);
-    await expect(ask(url)).rejects.toThrow(`no answer within ${timeoutMs} ms`);
-  });
+  test.for(['alive', 'suspect'])(
+    'it gets the whole time if one node lists it as %s',
+    async (seen) => {
+      const url = await startAbsentHost();
+      using watch = new AbsenceWatch();
+      for (const state of ['dead', seen]) watch.noteMembers([{ id: 'db-b', url, state }]);
+      await expect(ask(url)).rejects.toThrow(`no answer within ${timeoutMs} ms`);
+    },
+  );
 
   test('a host that has accepted the connection is waited for, although the others have lost it', async () => {
     const server = createServer(async (_, response) => {
